@@ -11,9 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Explains why pods of a workload are not ready, and whether waiting can help. */
 final class PodProblems {
@@ -26,6 +29,8 @@ final class PodProblems {
   private static final Pattern NO_SUCH_IMAGE =
       Pattern.compile("not found|no such host|denied|unauthorized|[Ii]nvalid|couldn't parse");
 
+  private static final String BACK_OFF = "Back-off pulling image \"[^\"]*\"";
+
   private final WorkloadReady gate;
   private final NodeQueries nodeQueries;
 
@@ -34,8 +39,19 @@ final class PodProblems {
     this.nodeQueries = nodeQueries;
   }
 
-  /** The reason why a pod is not ready. */
-  private record PodProblem(String text, boolean isPermanent) {}
+  /**
+   * The reason why a pod is not ready.
+   *
+   * @param text follows the name of the pod
+   */
+  private record PodProblem(String text, boolean isPermanent) {
+    /** Gives the reason once for all pods that share it. */
+    String describe(List<String> pods) {
+      return pods.size() == 1
+          ? pods.get(0) + text
+          : pods.get(0) + " (and " + String.join(", ", pods.subList(1, pods.size())) + ")" + text;
+    }
+  }
 
   /** Returns the verdict with the problem of each pod, after a summary. */
   Verdict explain(String summary) {
@@ -43,16 +59,17 @@ final class PodProblems {
     if (!(answer instanceof Answer.Text list)) {
       return new Verdict.NotYet(summary + "; " + Verdict.closed(answer).why());
     }
-    List<PodProblem> problems =
-        PodState.parse(list.text()).stream()
-            .filter(pod -> !pod.isReady())
-            .map(this::problem)
-            .toList();
-    String text =
-        summary + problems.stream().map(each -> "; " + each.text()).collect(Collectors.joining());
-    return problems.stream().anyMatch(PodProblem::isPermanent)
-        ? new Verdict.Never(text)
-        : new Verdict.NotYet(text);
+    Map<PodProblem, List<String>> problems = new LinkedHashMap<>();
+    for (PodState pod : PodState.parse(list.text())) {
+      if (!pod.isReady()) {
+        problems.computeIfAbsent(problem(pod), each -> new ArrayList<>()).add(pod.name());
+      }
+    }
+    StringJoiner text = new StringJoiner("; ").add(summary);
+    problems.forEach((problem, pods) -> text.add(problem.describe(pods)));
+    return problems.keySet().stream().anyMatch(PodProblem::isPermanent)
+        ? new Verdict.Never(text.toString())
+        : new Verdict.NotYet(text.toString());
   }
 
   private Answer list(String kind, String selector, List<String> columns) {
@@ -64,7 +81,7 @@ final class PodProblems {
 
   private PodProblem problem(PodState pod) {
     if (!pod.scheduling().isEmpty()) {
-      String text = pod.name() + " has no node: " + pod.scheduling();
+      String text = " has no node: " + pod.scheduling();
       if (text.contains("volumes to bind")) {
         text += "; volumes of deleted claims keep their data and are not used again by themselves";
       }
@@ -74,7 +91,7 @@ final class PodProblems {
       case "ErrImagePull", "ImagePullBackOff", "InvalidImageName" -> image(pod);
       case "", "PodInitializing", "ContainerCreating" -> starting(pod);
       case "CrashLoopBackOff" -> crash(pod);
-      default -> new PodProblem(pod.name() + ": " + pod.reason() + ": " + pod.message(), false);
+      default -> new PodProblem(": " + pod.reason() + ": " + pod.message(), false);
     };
   }
 
@@ -91,18 +108,21 @@ final class PodProblems {
     }
   }
 
-  /** While Kubernetes waits before it tries again, only an event has the cause. */
+  /**
+   * Gives the same cause during an attempt and between attempts. In between, older versions of
+   * Kubernetes have it only in an event.
+   */
   private PodProblem image(PodState pod) {
-    boolean hasCause = !pod.message().matches("Back-off pulling image \"[^\"]*\"");
-    String event = hasCause ? "" : lastWarning(pod, "pull image");
+    String message = pod.message().replaceFirst(BACK_OFF + ": ErrImagePull: ", "");
+    String event = message.matches(BACK_OFF) ? lastWarning(pod, "pull image") : "";
     // Without the port of the client, which differs each time, so that it would look like progress.
-    String cause = (event.isEmpty() ? pod.message() : event).replaceAll("(udp|tcp) \\S+->", "$1 ");
+    String cause = (event.isEmpty() ? message : event).replaceAll("(udp|tcp) \\S+->", "$1 ");
     return new PodProblem(
-        pod.name() + ": the image cannot be pulled: " + cause, NO_SUCH_IMAGE.matcher(cause).find());
+        ": the image cannot be pulled: " + cause, NO_SUCH_IMAGE.matcher(cause).find());
   }
 
   private PodProblem crash(PodState pod) {
-    String text = pod.name() + " has failed " + pod.restarts() + " times" + lastError(pod);
+    String text = " has failed " + pod.restarts() + " times" + lastError(pod);
     return new PodProblem(text, pod.restarts() >= MOST_RESTARTS);
   }
 
@@ -120,11 +140,11 @@ final class PodProblems {
 
   private PodProblem starting(PodState pod) {
     if (pod.restarts() > 0) {
-      return new PodProblem(pod.name() + " starts again" + lastError(pod), false);
+      return new PodProblem(" starts again" + lastError(pod), false);
     }
     // Volumes that cannot be mounted are reported only as events.
     String event = pod.reason().isEmpty() ? "" : lastWarning(pod, "");
-    return new PodProblem(pod.name() + (event.isEmpty() ? " starts" : ": " + event), false);
+    return new PodProblem(event.isEmpty() ? " starts" : ": " + event, false);
   }
 
   /** Returns the pod's last warning that contains a text; empty if there is none. */
@@ -194,6 +214,15 @@ final class PodProblems {
           .toList();
     }
 
+    /**
+     * Returns the reason of the first init container that waits; the others wait for it. Its crash
+     * is named as kubectl does, because the restarts and the log are those of the main container.
+     */
+    private static String initReason(String reasons) {
+      String first = reasons.split(" ", 2)[0];
+      return first.equals("CrashLoopBackOff") ? "Init:" + first : first;
+    }
+
     private static PodState of(String... cells) {
       boolean isPreparing = !cells[6].isEmpty();
       return new PodState(
@@ -202,7 +231,7 @@ final class PodProblems {
           cells[3],
           cells[4].equals("True"),
           cells[5].matches("[0-9]{1,6}") ? Integer.parseInt(cells[5]) : 0,
-          isPreparing ? cells[6] : cells[8],
+          isPreparing ? initReason(cells[6]) : cells[8],
           isPreparing ? cells[7] : cells[9],
           cells[10],
           cells[11].strip());

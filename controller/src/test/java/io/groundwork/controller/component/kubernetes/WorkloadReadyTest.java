@@ -109,6 +109,28 @@ class WorkloadReadyTest {
                     + " timeout"));
   }
 
+  /** Returns a pod whose first of two init containers waits, as Pulsar's brokers have them. */
+  private static String initializing(String name, String reason, String message) {
+    return "@pod\t%s\t%s\t\tFalse\t0\t%s PodInitializing\t%s\tPodInitializing\t\t\t\n"
+        .formatted(name, CREATED, reason, message);
+  }
+
+  @Test
+  void theMissingImageOfInitContainersIsReportedOnceAndEndsTheWait() {
+    pods(2, "", "2");
+    String backOff = "Back-off pulling image \"lab:9\": ErrImagePull: ";
+    lists.put("pods", initializing("kafka-0", "ErrImagePull", "lab:9: not found")
+        + initializing("kafka-1", "ImagePullBackOff", backOff + "lab:9: not found"));
+    assertThat(check()).isEqualTo(new Verdict.Never("0 of 2 pods ready; kafka-0 (and kafka-1): the image cannot be pulled: lab:9: not found"));
+  }
+
+  @Test
+  void anInitContainerThatFailsIsNamed() {
+    pods(1, "", "1");
+    lists.put("pods", initializing("kafka-0", "CrashLoopBackOff", "container=wait"));
+    assertThat(check().why()).isEqualTo("0 of 1 pods ready; kafka-0: Init:CrashLoopBackOff: container=wait");
+  }
+
   @Test
   void aPodWithoutANodeEndsTheWaitAfterAWhile() {
     pods(2, "1", "2");
