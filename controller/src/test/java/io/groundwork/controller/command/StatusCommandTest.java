@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Level;
@@ -21,12 +22,13 @@ import org.junit.jupiter.api.Timeout;
 class StatusCommandTest {
   private final RunScenario scenario = new RunScenario();
   private final AtomicReference<Verdict> quorum = new AtomicReference<>(new Verdict.Pass("one"));
+  private final FakeComponent keeper = scenario.component("keeper", "keeper");
 
   @BeforeEach
   void oneHostWithOneService() {
     scenario.host("a", "keeper");
     scenario.phase(
-        scenario.component("keeper", "keeper"),
+        keeper,
         "Start",
         false,
         null,
@@ -41,8 +43,16 @@ class StatusCommandTest {
     return scenario.events(ClusterStatus.class).get(0).lines();
   }
 
+  /** Kubernetes has no such gate, and its only control plane must not stop. */
+  @Test
+  void noHostIsSaidToBeFreeToStopWithoutAGateThatProvesIt() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    assertThat(status().toString()).contains("1 of 1 running").doesNotContain("may stop");
+  }
+
   @Test
   void aHealthyClusterIsDescribedWithoutWriting() {
+    keeper.stopGates.add(scenario.gate("keeper", "others suffice", null, false, quorum));
     scenario.nodes.get("a").facts.listener(1, "keeper.service");
     assertThat(status())
         .containsExactly(

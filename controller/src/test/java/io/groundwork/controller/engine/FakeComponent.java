@@ -36,7 +36,7 @@ public class FakeComponent implements Component {
   public final List<Phase> phases = new ArrayList<>();
   public final List<MigrationStep> migrationSteps = new ArrayList<>();
   public final List<Finding> findings = new ArrayList<>();
-  final List<Gate> stopGates = new ArrayList<>();
+  public final List<Gate> stopGates = new ArrayList<>();
   final List<Gate> stoppedGates = new ArrayList<>();
   public final Map<String, String> revertBlockedBy = new LinkedHashMap<>();
   @Nullable String changeBlockedBy = "all must take part";

@@ -54,6 +54,8 @@ final class StoppableHosts {
             .map(Host::name)
             .filter(context.scope().changeableHosts()::contains)
             .filter(host -> services.isServing(name, host))
+            // Without a gate, nothing proves that the cluster can do without the host.
+            .filter(host -> !component.stopGates(planContext, Set.of(host)).isEmpty())
             .toList();
     if (hosts.size() > MOST_HOSTS) {
       String text = "not checked for " + hosts.size() + " hosts; name some with --limit";
