@@ -100,8 +100,7 @@ final class StorageValidation {
    * on NFS.
    */
   private static @Nullable Violation writable(Inventory inventory, ExportSetting export) {
-    for (Host node :
-        KubernetesCluster.of(inventory).map(KubernetesCluster::workers).orElse(List.of())) {
+    for (Host node : nodesWithPods(inventory)) {
       if (!NfsHosts.options(export, node).contains("rw")) {
         return new Violation(
             node.name() + " cannot write to " + export.path(),
@@ -122,6 +121,14 @@ final class StorageValidation {
         : new Violation(
             export.path() + " is not writable for the pods, which have uid and gid " + user,
             "set owner: \"" + user + "\" and group: \"" + user + "\" for this export of nfs");
+  }
+
+  /** Returns the workers, and the control planes on which a role puts pods with volumes. */
+  private static List<Host> nodesWithPods(Inventory inventory) {
+    return Stream.concat(
+            KubernetesCluster.of(inventory).stream().flatMap(cluster -> cluster.workers().stream()),
+            Stream.of("kubernetes-kafka", "kubernetes-zookeeper").flatMap(role -> inventory.with(role).stream()))
+        .toList();
   }
 
   private static void checkNames(Inventory inventory, Problems problems) {
