@@ -12,6 +12,7 @@ declare -A family_packages=(
   [kubernetes]=',containerd,runc,containernetworking-plugins,iptables,conntrack,ebtables,socat,ethtool,netcat-openbsd'
   [vm]=',linux-image-cloud-amd64,initramfs-tools,zstd,udev,chrony,python3,tzdata,nfs-kernel-server,xfsprogs,netbase,conntrack,socat,ethtool,ebtables,iptables'
 )
+family_packages[kubernetes-vm]=${family_packages[vm]}${family_packages[kubernetes]}
 recipes=$(dirname "$here")/packages
 
 # What a family's image is made of decides its name, so that a change here makes a new one.

@@ -29,7 +29,7 @@ tarball_version() { sed -E 's/^[a-z_-]*(2\.1[23]-)?([0-9.]+[0-9]).*/\2/' <<<"$1"
 inventory_write() {
   local in_pods=''
   known_hosts_write
-  [ "${setting[family]}" != kubernetes ] || in_pods=_in_pods
+  ! has_kubernetes || in_pods=_in_pods
   inventory "kafka_components$in_pods" "kafka_roles$in_pods" >"$state/hosts.yaml.new"
   inventory "zookeeper_components$in_pods" "zookeeper_roles$in_pods" >"$state/hosts-zookeeper.yaml"
   mv "$state/hosts.yaml.new" "$state/hosts.yaml"

@@ -4,16 +4,22 @@
 # shellcheck disable=SC2154
 
 programs_build=$(dirname "$here")/kubernetes/build
+programs_download=$(dirname "$here")/kubernetes/download
 images_build=$(dirname "$here")/kubernetes/images
 
 is_kubernetes() { [ "$(node_family "$1")" = kubernetes ]; }
 
-kubernetes_programs() { "$programs_build" --path; }
+has_kubernetes() { [[ ${setting[family]} == kubernetes* ]]; }
+
+kubernetes_programs() {
+  local version=${setting[kubernetes-version]}
+  if [ -n "$version" ]; then "$programs_download" --path "$version"; else "$programs_build" --path; fi
+}
 
 # Runs before the lab is locked, because it takes several minutes the first time.
 kubernetes_programs_ready() {
   local log=$cache/kubernetes.log began=$SECONDS
-  [ ! -d "$(kubernetes_programs)" ] || return 0
+  [ ! -d "$("$programs_build" --path)" ] || return 0
   say "building Kubernetes from its source (only once, takes several minutes)"
   install -d -m 0755 "$cache"
   if ! "$programs_build" >/dev/null 2>"$log"; then
@@ -45,6 +51,10 @@ containers_path() {
 containers_ready() {
   local made began=$SECONDS log files
   kubernetes_programs_ready
+  if [ ! -d "$(kubernetes_programs)" ]; then
+    say "downloading Kubernetes ${setting[kubernetes-version]} (only once)"
+    "$programs_download" "${setting[kubernetes-version]}" >/dev/null
+  fi
   made=$(containers_path)
   [ ! -d "$made" ] || return 0
   say "creating the container images (only once, takes about half a minute)"

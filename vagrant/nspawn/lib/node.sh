@@ -92,7 +92,7 @@ LinkLocalAddressing=no
 IPv6AcceptRA=no
 LLDP=no
 END
-  ! is_kubernetes "$1" || printf 'Gateway=%s\n' "$(no_gateway)" >>"$2/etc/systemd/network/10-host0.network"
+  ! has_kubernetes || printf 'Gateway=%s\n' "$(no_gateway)" >>"$2/etc/systemd/network/10-host0.network"
   printf 'Port %s\n' "${setting[ssh-port]}" >"$2/etc/ssh/sshd_config.d/lab.conf"
   ssh-keygen -q -t ed25519 -N '' -C "root@$1" -f "$2/etc/ssh/ssh_host_ed25519_key"
 }
@@ -142,7 +142,7 @@ END
 # A container may not set the machine's clock: chronyd only watches it there.
 node_clock() {
   local unit=chrony file=/etc/chrony/chrony.conf
-  [ "$(node_family "$1")" = debian ] || unit=chronyd file=/etc/chrony.conf
+  [ "$(node_family "$1")" != rpm ] || unit=chronyd file=/etc/chrony.conf
   install -d "$2/etc/systemd/system/$unit.service.d"
   printf '[Unit]\nConditionCapability=\n[Service]\nExecStart=\nExecStart=!/usr/sbin/chronyd -x -f %s\n' "$file" \
     >"$2/etc/systemd/system/$unit.service.d/lab.conf"

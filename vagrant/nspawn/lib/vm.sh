@@ -3,7 +3,7 @@
 # swap, reboots). They run without hardware support, one instruction at a time: a Java program runs some 20 times slower there.
 # shellcheck disable=SC2154
 
-is_vm() { [ "$(node_family "$1")" = vm ]; }
+is_vm() { [[ $(node_family "$1") == *vm ]]; }
 
 # tap NODE: the machine's end of a virtual machine's cable; 15 characters at most.
 tap() { printf 't-%s-%s' "$name" "${1#node}"; }
@@ -15,9 +15,10 @@ kernel_options='mitigations=off tsc=reliable clocksource=tsc'
 # Makes the disks, the first time, from the node's files, which lie there like a container's.
 vm_disks() {
   local dir image
-  dir=$(node_dir "$1") image=$(image_path vm)
+  dir=$(node_dir "$1") image=$(image_path "$(node_family "$1")")
   [ ! -f "$dir/disk.img" ] || return 0
   cp --sparse=always "$image/boot/vmlinuz" "$image/boot/initrd.img" "$dir"
+  [ "$(node_family "$1")" = vm ] || cp -a "$(containers_path)/containerd" "$dir/root/var/lib"
   mke2fs -q -F -t ext4 -L root -d "$dir/root" "$dir/disk.img.new" 6G >/dev/null
   truncate -s 2G "$dir/data.img"
   cat /proc/sys/kernel/random/uuid >"$dir/uuid"

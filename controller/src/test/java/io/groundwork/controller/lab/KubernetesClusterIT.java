@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Turns three bare hosts into a Kubernetes cluster that runs ZooKeeper and Kafka, with one install.
- * Then a worker joins, is reinstalled, and leaves.
+ * ZooKeeper has local volumes, and Kafka has volumes on the lab's stand-in for NFS. Then a worker joins, is reinstalled, and leaves.
  */
 @OnLab(own = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -51,7 +51,7 @@ class KubernetesClusterIT {
           metadata: {labels: {app: guest}}
           spec:
             terminationGracePeriodSeconds: 1
-            containers: [{name: pause, image: "registry.k8s.io/pause:3.2"}]
+            containers: [{name: guest, image: "zookeeper:@version@", command: [sleep, infinity]}]
             affinity:
               nodeAffinity:
                 preferredDuringSchedulingIgnoredDuringExecution:
@@ -71,16 +71,35 @@ class KubernetesClusterIT {
 
   @BeforeAll
   void createCluster(@TempDir Path directory) {
-    KubernetesPrograms programs = KubernetesPrograms.build();
-    lab.up("3", "--kubernetes");
-    CommandOutput installed = install(lab.inventory());
+    KubernetesPrograms programs = KubernetesPrograms.ofRelease();
+    lab.up("3", "--kubernetes", "--repository", "--kubernetes-version", KubernetesPrograms.RELEASE);
+    // The stand-in mounts directories below /srv/nfs, so the exports must be there.
+    lab.asRoot("node1", "mkdir /nfs_share /srv/nfs/nfs_share; mount --bind /srv/nfs/nfs_share /nfs_share");
+    CommandOutput installed = install(inventory());
     assertThat(installed.hosts("whole")).containsExactlyElementsOf(Lab.NODES);
     assertThat(installed.events("gate"))
         .isNotEmpty()
         .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
     kubeconfig = directory.resolve("kubeconfig");
-    run("kubeconfig", lab.inventory(), "-o", kubeconfig.toString()).expectExit(0);
+    run("kubeconfig", inventory(), "-o", kubeconfig.toString()).expectExit(0);
     tools = new KubernetesTools(programs.directory().resolve("kubectl"), kubeconfig);
+  }
+
+  /** Returns the lab's inventory with the exports and ports of kafka-on-kubernetes-nfs.yaml. */
+  private HostsYaml inventory() {
+    HostsYaml inventory = lab.inventory();
+    String network = inventory.get("/hosts/node1/address").replaceFirst("\\d+$", "0/24");
+    String access = "owner: '1000', clients: {" + network + ": [rw, sync, no_subtree_check, no_root_squash]}";
+    List<String> exports = Stream.of(1, 2, 3).map(n -> "{path: /nfs_share/k8s/kafka/pv" + n + ", " + access + "}").toList();
+    inventory.hosts().forEach(host -> inventory.set("/hosts/" + host + "/accept", "[nfs-mount]"));
+    return inventory
+        .set("/components/nfs/exports", exports.toString())
+        .set("/components/kubernetes-storage/nfs", "[{storage_class: kafka-nfs-storage, size: 10Gi}]")
+        .set("/components/kubernetes-zookeeper/client_port", "32181")
+        .set("/components/kubernetes-kafka/storage_class", "kafka-nfs-storage")
+        .set("/components/kubernetes-kafka/port", "39092")
+        .set("/hosts/node1/roles", "[nfs, kubeadm, kubernetes-storage, kubernetes-zookeeper, kubernetes-kafka]")
+        .set("/hosts/node1/accept", "[nfs-mount, nfs-server]");
   }
 
   private static CommandOutput run(String command, HostsYaml inventory, String... more) {
@@ -95,11 +114,11 @@ class KubernetesClusterIT {
 
   /** Returns the lab's inventory with a fourth host that runs no Kafka and no ZooKeeper. */
   private HostsYaml withWorker() {
-    return lab.inventory().set("/hosts/" + WORKER + "/roles", "[kubeadm]");
+    return inventory().set("/hosts/" + WORKER + "/roles", "[kubeadm]");
   }
 
   private List<String> brokers() {
-    HostsYaml inventory = lab.inventory();
+    HostsYaml inventory = inventory();
     return Stream.of(0, 1, 2)
         .map(
             broker ->
@@ -112,7 +131,7 @@ class KubernetesClusterIT {
   @Test
   @Order(1)
   void theSecondInstallChangesNothing() {
-    assertThat(install(lab.inventory()).changedResources()).isEmpty();
+    assertThat(install(inventory()).changedResources()).isEmpty();
   }
 
   @Test
@@ -121,6 +140,13 @@ class KubernetesClusterIT {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig)))
         .isEqualTo("rw-------");
     assertThat(nodes()).containsExactlyElementsOf(Lab.NODES);
+  }
+
+  @Test
+  @Order(2)
+  void eachBrokerHasItsDataOnAnExport() {
+    assertThat(lab.asRoot("node1", "grep -h ^broker.id /nfs_share/k8s/kafka/pv?/kafka/meta.properties").lines())
+        .containsExactlyInAnyOrder("broker.id=0", "broker.id=1", "broker.id=2");
   }
 
   private List<String> nodes() {
@@ -143,7 +169,7 @@ class KubernetesClusterIT {
   /** Reads messages in a pod, and returns what Kafka's consumer reports. */
   private String readInside(int messages) {
     String consumer =
-        "exec /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server kafka:9092 --topic "
+        "exec /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server kafka:39092 --topic "
             + TOPIC
             + " --from-beginning --timeout-ms 60000 --max-messages "
             + messages
@@ -165,7 +191,8 @@ class KubernetesClusterIT {
     run("rebuild", withWorker(), "--host", WORKER, "--host-key", lab.sshFingerprint(WORKER))
         .expectExit(0);
 
-    Path guest = Files.writeString(directory.resolve("guest.yaml"), GUEST);
+    String version = inventory().get("/components/kubernetes-zookeeper/version");
+    Path guest = Files.writeString(directory.resolve("guest.yaml"), GUEST.replace("@version@", version));
     tools.run("apply", "--filename=" + guest);
     tools.run("rollout", "status", "deployment/guest", "--timeout=2m");
     assertThat(tools.list("pods", "{.metadata.name} {.spec.nodeName}"))

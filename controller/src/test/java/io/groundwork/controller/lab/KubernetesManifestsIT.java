@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +26,6 @@ class KubernetesManifestsIT {
           "kubernetes-kafka",
           "kafka-console",
           "pulsar");
-
-  @BeforeAll
-  static void buildPrograms() {
-    KubernetesPrograms.build();
-  }
 
   private static List<Path> examples() throws IOException {
     try (Stream<Path> files = Files.list(Lab.sources().resolve("inventory/examples"))) {
@@ -57,12 +51,13 @@ class KubernetesManifestsIT {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void theApiServerAcceptsAllManifests(Path example, @TempDir Path directory) {
-    HostsYaml inventory = HostsYaml.read(example).set("/components/kubeadm/version", "1.20.2");
+  void theApiServerAcceptsAllManifests(Path example, @TempDir Path directory) throws IOException {
+ String version = KubernetesPrograms.ofRelease().version();
+    HostsYaml inventory = HostsYaml.read(example).set("/components/kubeadm/version", version);
     Groundwork.run("manifests", "-i", inventory.write().toString(), "-o", directory.toString())
         .expectExit(0);
-    String script = Lab.sources().resolve("vagrant/kubernetes/check-manifests").toString();
-    RunningCommand.start(Map.of(), List.of(script, directory.toString()))
+    String script = KubernetesPrograms.script("check-manifests");
+    RunningCommand.start(Map.of(), List.of(script, directory.toString(), KubernetesPrograms.RELEASE))
         .await(TIMEOUT)
         .expectExit(0);
   }

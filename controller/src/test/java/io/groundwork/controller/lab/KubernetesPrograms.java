@@ -10,15 +10,30 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** The programs of Kubernetes 1.20, which the lab builds from source once per machine. */
+/** The programs of Kubernetes, which the lab builds or downloads once per machine. */
 record KubernetesPrograms(Path directory) {
   private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(40);
 
-  /** Returns the programs, and builds them first if necessary. */
+  /** The release with which clusters are tested; empty for Debian's 1.20. */
+  static final String RELEASE = System.getenv().getOrDefault("GROUNDWORK_KUBERNETES", "");
+
+  /** Returns the programs of Debian's 1.20, and builds them first if necessary. */
   static KubernetesPrograms build() {
-    String script = Lab.sources().resolve("vagrant/kubernetes/build").toString();
+    return from(List.of(script("build")));
+  }
+
+  /** Returns the programs of {@link #RELEASE}. */
+  static KubernetesPrograms ofRelease() {
+    return RELEASE.isEmpty() ? build() : from(List.of(script("download"), RELEASE));
+  }
+
+  static String script(String name) {
+    return Lab.sources().resolve("vagrant/kubernetes").resolve(name).toString();
+  }
+
+  private static KubernetesPrograms from(List<String> command) {
     CommandOutput built =
-        RunningCommand.start(Map.of(), List.of(script)).await(BUILD_TIMEOUT).expectExit(0);
+        RunningCommand.start(Map.of(), command).await(BUILD_TIMEOUT).expectExit(0);
     return new KubernetesPrograms(Path.of(built.text()));
   }
 
