@@ -1,10 +1,11 @@
 # Kafka 4 as an experienced hand keeps it: one host after the other, each only while all replicas are in sync.
 # -e fresh=true for a new cluster or a new machine, which cannot be in sync yet.
+# Every host has a broker. Those in the group 'controllers' have a controller, too.
 - hosts: all
   become: true
   serial: "{{ '100%' if fresh | default(false) else 1 }}"
   vars:
-    services: [kafka-controller, kafka]
+    services: "{{ ['kafka-controller', 'kafka'] if 'controllers' in group_names else ['kafka'] }}"
     addresses: "{{ groups['all'] | map('extract', hostvars, 'ansible_host') }}"
   tasks:
     - name: all replicas are in sync
