@@ -47,6 +47,7 @@ final class PlanSummary implements Summary {
     }
     section(out, notes(notes));
     section(out, findings(runState, style));
+    section(out, closedGates(runState, style));
     return out.append(out.isEmpty() ? "" : "\n")
         .append(result(runState, summary, style))
         .toString();
@@ -125,6 +126,25 @@ final class PlanSummary implements Summary {
         .distinct()
         .map(line -> line + "\n")
         .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the gates that refuse a dry run, with their reasons. */
+  private static String closedGates(RunState runState, Style style) {
+    StringBuilder out = new StringBuilder();
+    for (Event.GateChecked gate : runState.gates) {
+      if (!gate.verdict().equals("pass")) {
+        String host = Objects.requireNonNullElse(gate.host(), "cluster");
+        out.append(
+                Format.joined(
+                    host,
+                    gate.component(),
+                    "gate " + gate.gate(),
+                    style.bad("closed"),
+                    gate.explanation()))
+            .append('\n');
+      }
+    }
+    return out.toString();
   }
 
   private static String notes(List<Event.Note> notes) {

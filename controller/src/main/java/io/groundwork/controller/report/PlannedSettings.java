@@ -122,12 +122,17 @@ final class PlannedSettings {
     List<String> words = new ArrayList<>();
     DiffUtils.diff(List.of(old.split(" ", -1)), List.of(changed.split(" ", -1)))
         .getDeltas()
-        .forEach(
-            delta ->
-                words.add(
-                    String.join(" ", delta.getSource().getLines())
-                        + " -> "
-                        + String.join(" ", delta.getTarget().getLines())));
+        .forEach(delta -> words.add(words(delta)));
     return String.join("\n", words);
+  }
+
+  private static String words(AbstractDelta<String> delta) {
+    String old = String.join(" ", delta.getSource().getLines());
+    String changed = String.join(" ", delta.getTarget().getLines());
+    return switch (delta.getType()) {
+      case INSERT -> "added: " + changed;
+      case DELETE -> "removed: " + old;
+      default -> old + " -> " + changed;
+    };
   }
 }

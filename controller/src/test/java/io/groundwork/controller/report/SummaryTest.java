@@ -154,10 +154,22 @@ class SummaryTest {
               new Difference(
                   "content",
                   line.formatted("1g", "1g") + "\n",
-                  line.formatted("1g", "2g") + "\n")));
+                  line.formatted("1g", "2g") + "-Xss1m \n")));
       report.finish(HostStates.of(1));
     }
-    assertThat(console.out.toString()).startsWith("file /etc/x on node1\n  -Xmx1g -> -Xmx2g\n");
+    assertThat(console.out.toString())
+        .startsWith("file /etc/x on node1\n  -Xmx1g -> -Xmx2g\n  added: -Xss1m\n");
+  }
+
+  @Test
+  void aRefusedDryRunSaysWhy() {
+    try (Report report = console.open(false, new PlanSummary(false))) {
+      report.add(new Event.GateChecked(null, "kafka", "in sync", "pass", "all", 1));
+      report.add(new Event.GateChecked(null, "kafka", "may go", "never", "orders needs it", 1));
+      report.finish(HostStates.of(3));
+    }
+    assertThat(console.out.toString())
+        .startsWith("cluster · kafka · gate may go · closed · orders needs it\n");
   }
 
   @Test
