@@ -54,16 +54,24 @@ class StatusCommandTest {
   }
 
   @Test
-  void aServiceThatIsAwayAndAClosedGateNeedAttention() {
-    quorum.set(new Verdict.NotYet("none of one"));
+  void aClosedGateNeedsAttention() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    quorum.set(new Verdict.NotYet("no leader"));
+    assertThat(status())
+        .contains(new StatusLine("keeper", null, "quorum", Level.ERROR, "no leader"));
+    assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @Test
+  void aClusterThatIsDownIsNotAsked() {
     scenario.nodes.get("a").answers =
         query -> new Answer.Tree(Map.of("active", "failed", "sub", "failed", "seconds", "725"));
     assertThat(status())
         .containsExactly(
             new StatusLine("keeper", null, "members", Level.ERROR, "0 of 1 running"),
             new StatusLine(
-                "keeper", "a", "away", Level.ERROR, "keeper.service is failed for 12 min"),
-            new StatusLine("keeper", null, "quorum", Level.ERROR, "none of one"));
+                "keeper", "a", "away", Level.ERROR, "keeper.service is failed for 12 min"));
+    assertThat(scenario.journal.of("gate quorum")).isEmpty();
     assertThat(scenario.exit()).isEqualTo(3);
   }
 }

@@ -62,6 +62,15 @@ final class ServiceStates {
         .allMatch(this::isListening);
   }
 
+  /** Returns whether all hosts of a component were reached, and none of its services runs. */
+  boolean isDown(String component) {
+    List<Suspect> all = services.getOrDefault(component, List.of());
+    return !all.isEmpty()
+        && all.stream().noneMatch(this::isListening)
+        && planContext.inventory().with(component).stream()
+            .allMatch(host -> planContext.facts().containsKey(host.name()));
+  }
+
   /** The port may belong to a container that the unit has started. */
   private boolean isListening(Suspect service) {
     Facts facts = planContext.facts().get(service.host());

@@ -66,9 +66,12 @@ public final class StatusOperation implements Operation {
             .filter(gate -> !gate.writes() && gate.host() == null)
             .distinct()
             .toList();
-    CompletableFuture<List<StatusLine>> verdicts =
-        context.executor().start(() -> check(context, gates));
     ServiceStates services = new ServiceStates(context, planContext, gates);
+    // Questions to a cluster that is down would only wait for their time limits.
+    List<Gate> answerable =
+        gates.stream().filter(gate -> !services.isDown(gate.component())).toList();
+    CompletableFuture<List<StatusLine>> verdicts =
+        context.executor().start(() -> check(context, answerable));
     CompletableFuture<List<StatusLine>> stoppable =
         context.executor().start(() -> new StoppableHosts(context, planContext, services).lines());
     CompletableFuture<List<StatusLine>> unprotected =
