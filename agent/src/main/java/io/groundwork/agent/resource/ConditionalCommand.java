@@ -73,7 +73,19 @@ public record ConditionalCommand(
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    execute(node, run, seconds);
+    try {
+      execute(node, run, seconds);
+    } catch (IOException e) {
+      if (creates.isEmpty() || node.stat(creates) == null) {
+        throw e;
+      }
+      throw new IOException(
+          "it failed after it created "
+              + creates
+              + "; remove that, or the next run skips the command: "
+              + e.getMessage(),
+          e);
+    }
   }
 
   private static void execute(Node node, List<String> argv, int seconds) throws IOException {
