@@ -29,10 +29,20 @@ record RuntimeJdk(Path home, Map<String, String> release) {
           "the agent's runtime cannot be linked: " + home + " has no bin/jlink", next);
     }
     try {
-      return new RuntimeJdk(home, read(home.resolve("release")));
+      Map<String, String> release = read(home.resolve("release"));
+      requireLinux(home, release.getOrDefault("OS_NAME", "Linux"));
+      return new RuntimeJdk(home, release);
     } catch (IOException e) {
       throw new RuntimeBuildException(
           "the agent's runtime cannot be linked: " + home + " has no release file", next);
+    }
+  }
+
+  private static void requireLinux(Path home, String system) {
+    if (!system.equals("Linux")) {
+      throw new RuntimeBuildException(
+          "the agent's runtime cannot be linked: " + home + " is for " + system + ", not for Linux",
+          "Run Groundwork from the tar.gz of a release, which contains the agent's runtime.");
     }
   }
 

@@ -88,4 +88,14 @@ class LauncherTest {
         .contains("-Dgroundwork.home=" + installed.getParent() + " ")
         .endsWith(" history");
   }
+
+  @Test
+  void onMacOsAReleaseRunsOnTheInstalledJdk() throws IOException, InterruptedException {
+    put("lib/groundwork.jar", "");
+    put("runtime/release", "JAVA_VERSION=\"17.0.1\"\n");
+    Path java = put("runtime/bin/java", "#!/bin/sh\nexit 126\n");
+    Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+    String launcher = directory.resolve("groundwork").toString();
+    assertThat(run("env", "OSTYPE=darwin24", "bash", launcher, "history")).contains("history");
+  }
 }
