@@ -70,7 +70,8 @@ public record MonitoringFiles(String cluster, List<Target> targets) {
                   "ms", "max by (request) (kafka_request_p99_milliseconds{$c})", "{{request}}"),
               perHost(
                   "Idle request handlers", "percentunit", "kafka_request_handlers_idle_ratio{$c}"),
-              perHost("Heap", "bytes", "jvm_memory_used_bytes{$c,area=\"heap\"}")));
+              new Panel(
+                  "Heap", "bytes", "jvm_memory_used_bytes{$c,area=\"heap\"}", "{{host}} {{job}}")));
     }
     if (has("zookeeper")) {
       panels.add(perHost("ZooKeeper: waiting requests", "short", "outstanding_requests{$c}"));

@@ -134,5 +134,9 @@ class MetricsComponentTest {
     JsonNode dashboard = yaml.readTree(texts.get("dashboard.json"));
     assertThat(dashboard.path("panels")).hasSizeGreaterThan(5);
     assertThat(dashboard.at("/panels/0/datasource/uid").asText()).isEqualTo("${source}");
+    assertThat(dashboard.path("panels"))
+        .filteredOn(panel -> panel.path("title").asText().equals("Heap"))
+        .extracting(panel -> panel.at("/targets/0/legendFormat").asText())
+        .containsExactly("{{host}} {{job}}");
   }
 }
