@@ -86,12 +86,13 @@ final class InitCommand implements Callable<Integer> {
     }
     String option = file.equals(Path.of(GlobalOptions.HOSTS_YAML)) ? "" : " -i " + file;
     if (new String(text, StandardCharsets.UTF_8).contains("<")) {
-      Terminal.say("Wrote " + file + ". Replace the values that are marked <...>, then run:");
+      Terminal.sayWrapped(
+          "Wrote " + file + ". Replace the values that are marked <...>, then run:");
       Terminal.say("  groundwork validate" + option);
     } else {
-      Terminal.say("Wrote " + file + ". Next:");
-      Terminal.say("  groundwork check" + option + "      check whether the machines are suitable");
-      Terminal.say("  groundwork install" + option + "    install and verify");
+      Terminal.sayWrapped("Wrote " + file + ". Next:");
+      NextSteps.step("check" + option, "check that the machines are suitable");
+      NextSteps.step("install" + option, "install and verify");
     }
     return ExitCodes.DONE;
   }

@@ -36,10 +36,10 @@ final class NextSteps {
 
   void print() {
     if (inventory == null) {
-      Terminal.say("This directory has no inventory (hosts.yaml). Next:");
+      Terminal.sayWrapped("This directory has no inventory (hosts.yaml). Next:");
       step("init root@10.0.0.11-13", "create one for these machines");
       if (LabScript.exists()) {
-        step("demo", "or try it on containers of this machine");
+        step("demo", "or try it on local containers");
       }
     } else {
       printFor(inventory);
@@ -53,7 +53,7 @@ final class NextSteps {
             Path.of(file), new ComponentRegistry().schemas(), SecretSource.ofThisMachine());
     Inventory draft = read.draft();
     if (draft == null || read.hasErrors()) {
-      Terminal.say(file + " has errors. Next:");
+      Terminal.sayWrapped(file + " has errors. Next:");
       step("validate" + option, "show them, with line and column");
       return;
     }
@@ -62,15 +62,15 @@ final class NextSteps {
         file + ": cluster " + draft.cluster() + ", " + hosts + (hosts == 1 ? " host" : " hosts");
     RunLog last = lastInstall(file);
     if (last == null) {
-      Terminal.say(what + ", not installed from here yet. Next:");
-      step("check" + option, "check whether the machines are suitable");
+      Terminal.sayWrapped(what + ", not installed from here yet. Next:");
+      step("check" + option, "check that the machines are suitable");
       step("plan" + option, "show what would change");
       step("install" + option, "install and verify");
       return;
     }
     String result = last.ended() ? ExitCodes.word(last.exit()) : "did not finish";
     String when = TIME.format(last.began().atZone(ZoneId.systemDefault()));
-    Terminal.say(what + ". Last install: " + when + ", " + result + ". Next:");
+    Terminal.sayWrapped(what + ". Last install: " + when + ", " + result + ". Next:");
     if (last.ended() && last.exit() == ExitCodes.DONE) {
       step("status" + option, "show how the cluster is");
       step("plan" + option, "show what an install would change");
@@ -97,7 +97,12 @@ final class NextSteps {
     }
   }
 
-  private static void step(String command, String purpose) {
-    Terminal.say("  groundwork %-24s %s".formatted(command, purpose));
+  /** Prints a command with its purpose, which gets its own line on a narrow terminal. */
+  static void step(String command, String purpose) {
+    String line = "  groundwork %-24s %s".formatted(command, purpose);
+    Terminal.say(
+        line.length() <= Terminal.columns()
+            ? line
+            : "  groundwork " + command + "\n    " + purpose);
   }
 }

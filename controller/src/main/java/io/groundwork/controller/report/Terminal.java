@@ -12,6 +12,11 @@ public final class Terminal {
     stdout().println(line);
   }
 
+  /** Prints a sentence on stdout, broken between words where the terminal is too narrow. */
+  public static void sayWrapped(String text) {
+    say(LineWrap.wrap(text, columns()));
+  }
+
   /** Returns whether output to stdout was lost, because of a full disk or a closed pipe. */
   public static boolean hasWriteError() {
     return System.out.checkError();
@@ -20,7 +25,7 @@ public final class Terminal {
   /** Prints a line on stderr. */
   public static void warn(String line) {
     new PrintStream(System.err, true, StandardCharsets.UTF_8)
-        .println(Format.continued(TerminalSanitizer.clean(line)));
+        .println(LineWrap.wrap(Format.continued(TerminalSanitizer.clean(line)), columns()));
   }
 
   /** Returns stdout with UTF-8 encoding, independent of the locale. */

@@ -259,4 +259,16 @@ class CommandLineFactoryTest {
     }
     assertThat(output().lines().filter(line -> line.startsWith("'"))).isEmpty();
   }
+
+  @Test
+  void firstStepsAndAdviceFitFortyColumns() {
+    System.setProperty("groundwork.columns", "40");
+    try {
+      assertThat(run()).isZero();
+      assertThat(run("upgrade")).isEqualTo(5);
+    } finally {
+      System.clearProperty("groundwork.columns");
+    }
+    assertThat((output() + errors()).lines()).isNotEmpty().allMatch(line -> line.length() <= 40);
+  }
 }
