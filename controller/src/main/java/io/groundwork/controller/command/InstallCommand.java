@@ -8,6 +8,7 @@ import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.GatherConditions;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.OmittedComponents;
 import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
@@ -178,6 +179,7 @@ public final class InstallCommand extends HostCommand {
     }
     if (plan.hasDrift()) {
       RestartRisks.requireData(context, plan);
+      new OmittedComponents(context, plan).requireInstalled();
       inspect(context, preflight, planContext);
       RestartRisks.requireAccepted(context, plan);
       context.cancellation().throwIfCancelled();
@@ -194,12 +196,14 @@ public final class InstallCommand extends HostCommand {
     context.cancellation().throwIfCancelled();
   }
 
-  /** Reports the addresses of the installed clusters' services. */
+  /** Reports the addresses of the selected components; others may not be installed yet. */
   static void endpoints(RunContext context, PlanContext planContext) {
     for (Component component : context.runInputs().components().values()) {
-      if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
+      String name = component.schema().name();
+      if (context.scope().selectedComponents().contains(name)
+          && !planContext.hostsWith(name).isEmpty()) {
         for (String text : component.endpoints(planContext)) {
-          context.runInputs().events().add(new Event.Endpoint(component.schema().name(), text));
+          context.runInputs().events().add(new Event.Endpoint(name, text));
         }
       }
     }

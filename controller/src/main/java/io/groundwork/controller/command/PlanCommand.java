@@ -5,6 +5,7 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.OmittedComponents;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
 import io.groundwork.controller.engine.Planner;
@@ -111,6 +112,7 @@ public final class PlanCommand extends HostCommand {
 
   private static MeasuredPlan look(RunContext context, PlanContext planContext) {
     ClusterPlan plan = new Planner(context).plan(planContext);
+    new OmittedComponents(context, plan).requireInstalled();
     return new MeasuredPlan(plan, measureUploadSpeed(context, plan));
   }
 

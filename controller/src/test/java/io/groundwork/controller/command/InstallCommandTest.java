@@ -148,6 +148,8 @@ class InstallCommandTest extends InstallScenario {
 
     assertThat(scenario.journal.of("broker")).isEmpty();
     assertThat(scenario.journal.of("apply service keeper.service")).hasSize(3);
+    assertThat(scenario.events(Event.Endpoint.class))
+        .containsExactly(new Event.Endpoint("keeper", "keeper://3"));
   }
 
   @Test

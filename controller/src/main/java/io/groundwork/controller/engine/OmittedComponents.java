@@ -1,0 +1,111 @@
+package io.groundwork.controller.engine;
+
+import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.ProgramFile;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.ClusterPlan.Item;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Refuses a plan whose services could not start, because {@code --only} leaves out a component with
+ * programs that they need, such as the JDK. Other drift of omitted components does not stop a run.
+ */
+public final class OmittedComponents {
+  private final RunContext context;
+  private final ClusterPlan plan;
+
+  public OmittedComponents(RunContext context, ClusterPlan plan) {
+    this.context = context;
+    this.plan = plan;
+  }
+
+  /**
+   * Checks the hosts that would change. Asks them nothing if no needed component is left out.
+   *
+   * @throws RunAbortedException if a host lacks such a program; all of them have been reported
+   */
+  public void requireInstalled() {
+    List<Host> hosts =
+        plan.planContext().inventory().hosts().values().stream()
+            .filter(host -> plan.hasDrift(host.name()))
+            .toList();
+    Set<String> omitted = new TreeSet<>();
+    hosts.forEach(host -> omitted.addAll(omittedNeeds(host)));
+    if (omitted.isEmpty()) {
+      return;
+    }
+    ClusterPlan omittedPlan = planOf(omitted);
+    List<Finding> findings = new ArrayList<>();
+    for (Host host : hosts) {
+      Set<String> missing = withMissingPrograms(omittedPlan.items(host.name()));
+      missing.retainAll(omittedNeeds(host));
+      if (!missing.isEmpty()) {
+        findings.add(finding(host, missing, omitted));
+      }
+    }
+    findings.forEach(context.runInputs().events()::add);
+    if (!findings.isEmpty()) {
+      throw new RunAbortedException("needed components are left out");
+    }
+  }
+
+  /** Returns the components that are not selected, but that the selected ones need on a host. */
+  private Set<String> omittedNeeds(Host host) {
+    Set<String> selected = context.scope().selectedComponents();
+    Set<String> needs = new TreeSet<>();
+    for (Component component : context.runInputs().components().values()) {
+      String name = component.schema().name();
+      if (selected.contains(name) && host.has(name)) {
+        needs.addAll(component.needs(host));
+      }
+    }
+    needs.removeAll(selected);
+    return needs;
+  }
+
+  private ClusterPlan planOf(Set<String> components) {
+    PhaseList phaseList =
+        PhaseList.of(
+            context.runInputs().playbook(),
+            context.runInputs().components(),
+            plan.planContext(),
+            context.scope().changeableHosts(),
+            components);
+    return new Planner(context).plan(phaseList, plan.planContext());
+  }
+
+  private static Set<String> withMissingPrograms(List<Item> items) {
+    Set<String> components = new TreeSet<>();
+    for (Item item : items) {
+      boolean isProgram =
+          item.resource() instanceof Archive || item.resource() instanceof ProgramFile;
+      if (isProgram && item.observation().drift().has("present")) {
+        components.add(item.hostPhase().phase().component());
+      }
+    }
+    return components;
+  }
+
+  private Finding finding(Host host, Set<String> missing, Set<String> omitted) {
+    String only = String.join(",", new TreeSet<>(context.scope().selectedComponents()));
+    return new Finding(
+        host.name(),
+        "needed-components",
+        Level.ERROR,
+        "not installed in the inventory's version: " + String.join(", ", missing),
+        "--only " + only + " leaves this out, and the services cannot start without it",
+        "Run the command without --only, or with --only "
+            + String.join(",", omitted)
+            + ","
+            + only
+            + ".",
+        false);
+  }
+}
