@@ -11,9 +11,6 @@ import java.util.List;
  * addresses that the brokers advertise within the cluster.
  */
 record MessagesFromInside(String controlPlane, StatefulService service) implements BrokerGate {
-  /** The script starts several Java programs one after the other. */
-  private static final int MILLIS = 180_000;
-
   @Override
   public String name() {
     return "messages from inside";
@@ -42,6 +39,8 @@ record MessagesFromInside(String controlPlane, StatefulService service) implemen
                     "sh",
                     StatefulService.CONFIG + "/messages.sh",
                     String.valueOf(service.replicas())),
-                MILLIS)));
+                // The script outlives a query that ends early. A second one beside it would take
+                // memory from the broker, so the first has all the time of the gate.
+                (int) timeout().toMillis())));
   }
 }

@@ -106,12 +106,12 @@ class BrokerGatesTest {
   }
 
   @Test
-  void messagesAreSentWithinAPod() {
+  void messagesAreSentWithinAPodWithAllTheTimeOfTheGate() {
     assertThat(check("messages from inside")).isEqualTo(new Verdict.Pass("proved"));
     assertThat(asked)
         .singleElement()
         .isEqualTo(
             new KubernetesQuery.Run(
-                "kafka", "kafka-0", "kafka", List.of("sh", "/config/messages.sh", "3"), 180_000));
+                "kafka", "kafka-0", "kafka", List.of("sh", "/config/messages.sh", "3"), 600_000));
   }
 }
