@@ -56,6 +56,9 @@ final class CommandLineFactory {
   private static final Set<String> VALUED =
       Set.of("-i", "--inventory", "--limit", "--only", "--forks", "--output");
 
+  /** Wider than any paragraph of the help. */
+  private static final int UNWRAPPED = 1000;
+
   private CommandLineFactory() {}
 
   /**
@@ -97,9 +100,31 @@ final class CommandLineFactory {
             new NextSteps(options.inventory(), options.inventory != null).print();
             return ExitCodes.DONE;
           }
+          for (CommandLine command : parsed.asCommandLineList()) {
+            if (command.isUsageHelpRequested()
+                && Terminal.columns() < command.getUsageHelpWidth()) {
+              printNarrowHelp(command);
+              return ExitCodes.DONE;
+            }
+          }
           return new CommandLine.RunLast().execute(parsed);
         });
     return line;
+  }
+
+  /** Prints options and commands as paragraphs, because picocli's tables need a wide terminal. */
+  private static void printNarrowHelp(CommandLine command) {
+    command
+        .getCommandSpec()
+        .usageMessage()
+        .abbreviateSynopsis(true)
+        .width(UNWRAPPED)
+        .longOptionsMaxWidth(UNWRAPPED / 2);
+    command
+        .getUsageMessage()
+        .lines()
+        .map(line -> line.strip().replaceAll(" {2,}", " · "))
+        .forEach(Terminal::sayWrapped);
   }
 
   private static Object make(String name) {

@@ -150,7 +150,8 @@ final class Diagnostics {
   /** Describes a failure without a known cause by the last line that looks like an error. */
   private static Reason unknown(String host, Symptoms symptoms) {
     String line = LastLogError.of(symptoms.logText());
-    if (symptoms.isHealthy() && line.isEmpty()) {
+    boolean hasNoSymptoms = symptoms.state().isEmpty() && symptoms.logText().isBlank();
+    if (line.isEmpty() && (symptoms.isHealthy() || hasNoSymptoms)) {
       return new Reason(host, symptoms.state(), "", "", "", "");
     }
     String means =

@@ -261,10 +261,11 @@ class CommandLineFactoryTest {
   }
 
   @Test
-  void firstStepsAndAdviceFitFortyColumns() {
+  void firstStepsHelpAndAdviceFitFortyColumns() {
     System.setProperty("groundwork.columns", "40");
     try {
       assertThat(run()).isZero();
+      assertThat(run("--help")).isZero();
       assertThat(run("upgrade")).isEqualTo(5);
     } finally {
       System.clearProperty("groundwork.columns");

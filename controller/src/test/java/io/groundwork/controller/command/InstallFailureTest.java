@@ -98,6 +98,19 @@ class InstallFailureTest extends InstallScenario {
   }
 
   @Test
+  void withoutAStateAndALogNothingIsSaidAboutTheLog() {
+    markAllMissing();
+    quorum.set(new Verdict.NotYet("two of three"));
+    scenario.nodes.get("a").symptoms.put("keeper.service", new Symptoms(false, "", "", List.of()));
+    install();
+    assertThat(scenario.events(Event.GateChecked.class))
+        .filteredOn(gate -> gate.gate().equals("quorum"))
+        .singleElement()
+        .asString()
+        .doesNotContain("the log contains");
+  }
+
+  @Test
   void aFullDiskEndsTheWaitForAGate() {
     scenario.nodes.get("a").facts.mount("/dev/vdb", "/data", "xfs", 0);
     FakeGate slow =

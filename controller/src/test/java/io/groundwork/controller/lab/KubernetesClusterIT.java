@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Turns three bare hosts into a Kubernetes cluster that runs ZooKeeper and Kafka, with one install.
- * ZooKeeper has local volumes, and Kafka has volumes on the lab's stand-in for NFS. Then a worker joins, is reinstalled, and leaves.
+ * ZooKeeper has local volumes, and Kafka has volumes on the lab's stand-in for NFS. Then a worker
+ * joins, is reinstalled, and leaves.
  */
 @OnLab(own = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -74,7 +75,8 @@ class KubernetesClusterIT {
     KubernetesPrograms programs = KubernetesPrograms.ofRelease();
     lab.up("3", "--kubernetes", "--repository", "--kubernetes-version", KubernetesPrograms.RELEASE);
     // The stand-in mounts directories below /srv/nfs, so the exports must be there.
-    lab.asRoot("node1", "mkdir /nfs_share /srv/nfs/nfs_share; mount --bind /srv/nfs/nfs_share /nfs_share");
+    lab.asRoot(
+        "node1", "mkdir /nfs_share /srv/nfs/nfs_share; mount --bind /srv/nfs/nfs_share /nfs_share");
     CommandOutput installed = install(inventory());
     assertThat(installed.hosts("whole")).containsExactlyElementsOf(Lab.NODES);
     assertThat(installed.events("gate"))
@@ -89,16 +91,24 @@ class KubernetesClusterIT {
   private HostsYaml inventory() {
     HostsYaml inventory = lab.inventory();
     String network = inventory.get("/hosts/node1/address").replaceFirst("\\d+$", "0/24");
-    String access = "owner: '1000', clients: {" + network + ": [rw, sync, no_subtree_check, no_root_squash]}";
-    List<String> exports = Stream.of(1, 2, 3).map(n -> "{path: /nfs_share/k8s/kafka/pv" + n + ", " + access + "}").toList();
+    String access =
+        "owner: '1000', clients: {" + network + ": [rw, sync, no_subtree_check, no_root_squash]}";
+    List<String> exports =
+        Stream.of(1, 2, 3)
+            .map(n -> "{path: /nfs_share/k8s/kafka/pv" + n + ", " + access + "}")
+            .toList();
     inventory.hosts().forEach(host -> inventory.set("/hosts/" + host + "/accept", "[nfs-mount]"));
     return inventory
         .set("/components/nfs/exports", exports.toString())
-        .set("/components/kubernetes-storage/nfs", "[{storage_class: kafka-nfs-storage, size: 10Gi}]")
+        .set(
+            "/components/kubernetes-storage/nfs",
+            "[{storage_class: kafka-nfs-storage, size: 10Gi}]")
         .set("/components/kubernetes-zookeeper/client_port", "32181")
         .set("/components/kubernetes-kafka/storage_class", "kafka-nfs-storage")
         .set("/components/kubernetes-kafka/port", "39092")
-        .set("/hosts/node1/roles", "[nfs, kubeadm, kubernetes-storage, kubernetes-zookeeper, kubernetes-kafka]")
+        .set(
+            "/hosts/node1/roles",
+            "[nfs, kubeadm, kubernetes-storage, kubernetes-zookeeper, kubernetes-kafka]")
         .set("/hosts/node1/accept", "[nfs-mount, nfs-server]");
   }
 
@@ -145,7 +155,9 @@ class KubernetesClusterIT {
   @Test
   @Order(2)
   void eachBrokerHasItsDataOnAnExport() {
-    assertThat(lab.asRoot("node1", "grep -h ^broker.id /nfs_share/k8s/kafka/pv?/kafka/meta.properties").lines())
+    assertThat(
+            lab.asRoot("node1", "grep -h ^broker.id /nfs_share/k8s/kafka/pv?/kafka/meta.properties")
+                .lines())
         .containsExactlyInAnyOrder("broker.id=0", "broker.id=1", "broker.id=2");
   }
 
@@ -192,7 +204,8 @@ class KubernetesClusterIT {
         .expectExit(0);
 
     String version = inventory().get("/components/kubernetes-zookeeper/version");
-    Path guest = Files.writeString(directory.resolve("guest.yaml"), GUEST.replace("@version@", version));
+    Path guest =
+        Files.writeString(directory.resolve("guest.yaml"), GUEST.replace("@version@", version));
     tools.run("apply", "--filename=" + guest);
     tools.run("rollout", "status", "deployment/guest", "--timeout=2m");
     assertThat(tools.list("pods", "{.metadata.name} {.spec.nodeName}"))

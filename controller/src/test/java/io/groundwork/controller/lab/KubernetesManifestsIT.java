@@ -52,12 +52,13 @@ class KubernetesManifestsIT {
   @ParameterizedTest
   @MethodSource("examples")
   void theApiServerAcceptsAllManifests(Path example, @TempDir Path directory) throws IOException {
- String version = KubernetesPrograms.ofRelease().version();
+    String version = KubernetesPrograms.ofRelease().version();
     HostsYaml inventory = HostsYaml.read(example).set("/components/kubeadm/version", version);
     Groundwork.run("manifests", "-i", inventory.write().toString(), "-o", directory.toString())
         .expectExit(0);
     String script = KubernetesPrograms.script("check-manifests");
-    RunningCommand.start(Map.of(), List.of(script, directory.toString(), KubernetesPrograms.RELEASE))
+    RunningCommand.start(
+            Map.of(), List.of(script, directory.toString(), KubernetesPrograms.RELEASE))
         .await(TIMEOUT)
         .expectExit(0);
   }

@@ -127,7 +127,8 @@ final class StorageValidation {
   private static List<Host> nodesWithPods(Inventory inventory) {
     return Stream.concat(
             KubernetesCluster.of(inventory).stream().flatMap(cluster -> cluster.workers().stream()),
-            Stream.of("kubernetes-kafka", "kubernetes-zookeeper").flatMap(role -> inventory.with(role).stream()))
+            Stream.of("kubernetes-kafka", "kubernetes-zookeeper")
+                .flatMap(role -> inventory.with(role).stream()))
         .toList();
   }
 

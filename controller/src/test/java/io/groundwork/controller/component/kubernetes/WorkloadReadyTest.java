@@ -119,16 +119,22 @@ class WorkloadReadyTest {
   void theMissingImageOfInitContainersIsReportedOnceAndEndsTheWait() {
     pods(2, "", "2");
     String backOff = "Back-off pulling image \"lab:9\": ErrImagePull: ";
-    lists.put("pods", initializing("kafka-0", "ErrImagePull", "lab:9: not found")
-        + initializing("kafka-1", "ImagePullBackOff", backOff + "lab:9: not found"));
-    assertThat(check()).isEqualTo(new Verdict.Never("0 of 2 pods ready; kafka-0 (and kafka-1): the image cannot be pulled: lab:9: not found"));
+    lists.put(
+        "pods",
+        initializing("kafka-0", "ErrImagePull", "lab:9: not found")
+            + initializing("kafka-1", "ImagePullBackOff", backOff + "lab:9: not found"));
+    assertThat(check())
+        .isEqualTo(
+            new Verdict.Never(
+                "0 of 2 pods ready; kafka-0 (and kafka-1): the image cannot be pulled: lab:9: not found"));
   }
 
   @Test
   void anInitContainerThatFailsIsNamed() {
     pods(1, "", "1");
     lists.put("pods", initializing("kafka-0", "CrashLoopBackOff", "container=wait"));
-    assertThat(check().why()).isEqualTo("0 of 1 pods ready; kafka-0: Init:CrashLoopBackOff: container=wait");
+    assertThat(check().why())
+        .isEqualTo("0 of 1 pods ready; kafka-0: Init:CrashLoopBackOff: container=wait");
   }
 
   @Test

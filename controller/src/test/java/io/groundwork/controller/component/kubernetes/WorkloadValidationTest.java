@@ -165,7 +165,8 @@ class WorkloadValidationTest {
     assertThat(problems()).noneMatch(problem -> problem.contains("cannot write"));
     cluster.set("/hosts/cp1/roles", "[kubeadm, kubernetes-kafka]");
     assertThat(problems())
-        .contains("components.kubernetes-storage.nfs: cp1 cannot write to /nfs_share/k8s/kafka/pv1");
+        .contains(
+            "components.kubernetes-storage.nfs: cp1 cannot write to /nfs_share/k8s/kafka/pv1");
   }
 
   @Test
