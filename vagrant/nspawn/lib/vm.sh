@@ -37,15 +37,17 @@ vm_repository_disk() {
 }
 
 vm_boot() {
-  local dir pid
+  local dir pid cpus=2
   dir=$(node_dir "$1")
+  # One thread emulates all processors, so a second one only costs time. kubeadm requires it of control planes, but not of workers.
+  [ "$(node_family "$1")" != kubernetes-vm ] || cpus=1
   group_kill "$(group "$1")"
   tap_up "$1"
   rm -f "$dir/monitor.in" "$dir/monitor.out"
   mkfifo -m 0600 "$dir/monitor.in" "$dir/monitor.out"
   # Without AVX, programs use instructions that are emulated faster.
   setsid "$here/lib/in-group" "$(group "$1")" qemu-system-x86_64 -name "$name-$1" -machine q35 -accel tcg,thread=single \
-    -cpu max,-avx,-avx2 -smp 2 -m 2048 -uuid "$(cat "$dir/uuid")" -nodefaults -no-user-config -display none \
+    -cpu max,-avx,-avx2 -smp "$cpus" -m 2048 -uuid "$(cat "$dir/uuid")" -nodefaults -no-user-config -display none \
     -kernel "$dir/vmlinuz" -initrd "$dir/initrd.img" -append "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet $kernel_options" \
     -serial stdio -chardev pipe,id=monitor,path="$dir/monitor" -mon chardev=monitor,mode=readline \
     -drive file="$dir/disk.img",if=virtio,format=raw,cache=unsafe \
