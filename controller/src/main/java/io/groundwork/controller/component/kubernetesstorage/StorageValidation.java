@@ -100,12 +100,11 @@ final class StorageValidation {
    * on NFS.
    */
   private static @Nullable Violation writable(Inventory inventory, ExportSetting export) {
-    for (Host node : nodesWithPods(inventory)) {
-      if (!NfsHosts.options(export, node).contains("rw")) {
-        return new Violation(
-            node.name() + " cannot write to " + export.path(),
-            "add the nodes to the clients of the export, with the option rw");
-      }
+    List<Host> workers =
+        KubernetesCluster.of(inventory).map(KubernetesCluster::workers).orElse(List.of());
+    Violation denied = StorageVolumes.accessDenied(export, workers);
+    if (denied != null) {
+      return denied;
     }
     if (!export.mode().matches("[0-7]{3,4}")) {
       return null; // reported by nfs
@@ -121,15 +120,6 @@ final class StorageValidation {
         : new Violation(
             export.path() + " is not writable for the pods, which have uid and gid " + user,
             "set owner: \"" + user + "\" and group: \"" + user + "\" for this export of nfs");
-  }
-
-  /** Returns the workers, and the control planes on which a role puts pods with volumes. */
-  private static List<Host> nodesWithPods(Inventory inventory) {
-    return Stream.concat(
-            KubernetesCluster.of(inventory).stream().flatMap(cluster -> cluster.workers().stream()),
-            Stream.of("kubernetes-kafka", "kubernetes-zookeeper")
-                .flatMap(role -> inventory.with(role).stream()))
-        .toList();
   }
 
   private static void checkNames(Inventory inventory, Problems problems) {

@@ -14,6 +14,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,12 @@ public final class StorageVolumes {
   static Stream<ExportSetting> exports(Host host) {
     return NfsHosts.exports(host).stream()
         .filter(export -> settings(host).nfs().stream().anyMatch(v -> v.contains(export.path())));
+  }
+
+  private static Stream<ExportSetting> exports(Host host, String storageClass) {
+    return settings(host).nfs().stream()
+        .filter(volumes -> volumes.storageClass().equals(storageClass))
+        .flatMap(volumes -> exports(host).filter(export -> volumes.contains(export.path())));
   }
 
   /** Returns all volumes. They are the same in any order of the hosts. */
@@ -91,7 +98,7 @@ public final class StorageVolumes {
             .filter(volume -> volume.size().bytes() >= storage.size().bytes())
             .count();
     return fitting >= replicas
-        ? null
+        ? controlPlanesDenied(inventory, component, storage.storageClass())
         : new Violation(
             replicas
                 + " replicas need a volume of "
@@ -102,5 +109,33 @@ public final class StorageVolumes {
                 + fitting
                 + " for them",
             "add exports or directories to " + NAME + ", or ask for a smaller size");
+  }
+
+  /** Workers need access to all exports, but control planes only to those of their own pods. */
+  private static @Nullable Violation controlPlanesDenied(
+      Inventory inventory, String component, String storageClass) {
+    List<Host> nodes =
+        KubernetesCluster.of(inventory).stream()
+            .flatMap(cluster -> cluster.controlPlanes().stream())
+            .filter(host -> host.has(component))
+            .toList();
+    return inventory.with(NAME).stream()
+        .flatMap(server -> exports(server, storageClass))
+        .map(export -> accessDenied(export, nodes))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the violation if one of the nodes cannot write to the export, or null. */
+  static @Nullable Violation accessDenied(ExportSetting export, List<Host> nodes) {
+    for (Host node : nodes) {
+      if (!NfsHosts.options(export, node).contains("rw")) {
+        return new Violation(
+            node.name() + " cannot write to " + export.path(),
+            "add the nodes to the clients of the export, with the option rw");
+      }
+    }
+    return null;
   }
 }

@@ -159,14 +159,16 @@ class WorkloadValidationTest {
   }
 
   @Test
-  void aControlPlaneNeedsAccessToExportsOnlyIfItRunsPods() {
+  void aControlPlaneNeedsAccessOnlyToTheExportsOfItsOwnPods() {
     useNfs();
     cluster.set("/hosts/cp1/address", "10.9.1.10");
-    assertThat(problems()).noneMatch(problem -> problem.contains("cannot write"));
-    cluster.set("/hosts/cp1/roles", "[kubeadm, kubernetes-kafka]");
+    cluster.set("/hosts/cp1/roles", "[kubeadm, kubernetes-zookeeper]");
+    cluster.set("/hosts/w1/roles", "[kubeadm, kubernetes-kafka]");
     assertThat(problems())
-        .contains(
-            "components.kubernetes-storage.nfs: cp1 cannot write to /nfs_share/k8s/kafka/pv1");
+        .filteredOn(problem -> problem.contains("cannot write"))
+        .singleElement()
+        .asString()
+        .endsWith("cp1 cannot write to /nfs_share/k8s/zookeeper/pv1");
   }
 
   @Test
