@@ -23,8 +23,8 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image) implem
   /** A port that is closed: a refused connection proves that the pod is reachable. */
   private static final String PORT = ":9";
 
-  /** Time for the pods to start. If it does not suffice, the gate is checked again. */
-  private static final int START_MILLIS = 60_000;
+  /** Time for the pods to start. It must suffice for a slow node: each check has new pods. */
+  private static final int START_MILLIS = 180_000;
 
   private static final List<String> POD =
       List.of(".spec.nodeName", ".metadata.uid", ".status.podIP", ".metadata.deletionTimestamp");

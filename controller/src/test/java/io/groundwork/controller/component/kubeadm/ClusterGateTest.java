@@ -82,6 +82,12 @@ class ClusterGateTest {
   }
 
   @Test
+  void podsOfASlowNodeHaveMinutesToStartBeforeTheyAreDeleted() {
+    check(PODS);
+    assertThat(kubernetes.queries(RolledOut.class).get(0).timeoutMillis()).isGreaterThan(120_000);
+  }
+
+  @Test
   void onlyTheGateThatCreatesPodsWrites() {
     assertThat(cluster.gates("kubeadm"))
         .filteredOn(Gate::writes)
