@@ -125,7 +125,8 @@ data:
     tool kafka-topics.sh --create --replica-assignment "$assignment" --config min.insync.replicas=1 >/dev/null
     printf %s "$keys" |
       tool kafka-console-producer.sh --property parse.key=true --property key.separator=: >/dev/null
-    used=$(tool kafka-console-consumer.sh --from-beginning --max-messages $sent --timeout-ms 30000 \
+    # The time includes joining a group; the first one of a cluster waits for the topic of offsets.
+    used=$(tool kafka-console-consumer.sh --from-beginning --max-messages $sent --timeout-ms 120000 \
       --property print.partition=true --property print.value=false | grep ^Partition: | sort -u | wc -l)
     [ "$used" = "$brokers" ] || {
       echo "messages came back from $used of $brokers brokers" >&2
@@ -232,7 +233,7 @@ spec:
         app.kubernetes.io/name: kafka
       annotations:
         # Changes with the files, so that the pods restart.
-        checksum/config: "c1c8e39c2e42265e"
+        checksum/config: "d457166376f1d696"
     spec:
       # Variables for each service of the namespace would change the configuration.
       enableServiceLinks: false

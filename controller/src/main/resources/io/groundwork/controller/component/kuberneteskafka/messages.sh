@@ -33,7 +33,8 @@ done
 tool kafka-topics.sh --create --replica-assignment "$assignment" --config min.insync.replicas=1 >/dev/null
 printf %s "$keys" |
   tool kafka-console-producer.sh --property parse.key=true --property key.separator=: >/dev/null
-used=$(tool kafka-console-consumer.sh --from-beginning --max-messages $sent --timeout-ms 30000 \
+# The time includes joining a group; the first one of a cluster waits for the topic of offsets.
+used=$(tool kafka-console-consumer.sh --from-beginning --max-messages $sent --timeout-ms 120000 \
   --property print.partition=true --property print.value=false | grep ^Partition: | sort -u | wc -l)
 [ "$used" = "$brokers" ] || {
   echo "messages came back from $used of $brokers brokers" >&2
