@@ -74,6 +74,8 @@ class RefusalIT {
   @Test
   void anUnreachableHostStopsItsClusterWithinItsTimeout() {
     HostsYaml inventory = lab.inventory().set("/ssh/connect_timeout", "3");
+    // Sends the agent to the bare hosts now, so that the time below does not include it.
+    Groundwork.run("facts", "-i", lab.inventory().write().toString()).expectExit(0);
     lab.disconnect("node3");
     List<String> reached = List.of("node1", "node2");
     Map<String, String> before = fingerprints(reached);
