@@ -92,8 +92,15 @@ public final class Lab implements AutoCloseable {
       snapshots.add(state);
     }
     if (state != LabState.BARE) {
+      brokers().forEach(this::awaitPort);
       Groundwork.run("verify", "-i", state.inventory(this).write().toString()).expectExit(0);
     }
+  }
+
+  /** Waits for a service to start, because verify allows only the time of an election. */
+  private void awaitPort(String hostAndPort) {
+    String connect = ": </dev/tcp/" + hostAndPort.replace(':', '/');
+    asRoot("node1", "timeout 120 bash -c 'until " + connect + "; do sleep 0.3; done'");
   }
 
   /** Marks the state of the hosts as unknown, after a failed test. */
