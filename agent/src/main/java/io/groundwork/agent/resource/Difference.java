@@ -19,6 +19,14 @@ public record Difference(String what, @NodeOutput String seen, @NodeOutput Strin
     wanted = capped(wanted);
   }
 
+  /**
+   * Returns whether the value on the node could not be read. {@code seen} is then the word
+   * "unknown" with the reason.
+   */
+  public boolean couldNotBeRead() {
+    return !what.equals("content") && seen.matches("(?s)unknown(,|:| until) .*");
+  }
+
   private static String capped(String text) {
     return text.length() <= MOST_TEXT ? text : text.substring(0, MOST_TEXT);
   }

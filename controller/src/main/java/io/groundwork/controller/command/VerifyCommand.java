@@ -4,7 +4,6 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
@@ -41,20 +40,24 @@ public final class VerifyCommand extends HostCommand {
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.VERIFY);
     preflight.checkFacts(all);
     preflight.reportVulnerabilities(all);
-    ClusterPlan plan = preflight.observeReadOnly(all, new Planner(context)::plan);
-    PhaseList phaseList = plan.phaseList();
+    Planner planner = new Planner(context);
+    ClusterPlan plan = preflight.observeReadOnly(all, planner::plan);
+    LiveVerification liveVerification =
+        new LiveVerification(context.gateRunner(plan.phaseList()).withShortTimeouts());
+    List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(plan.phaseList()));
+    if (closed.isEmpty() && plan.hasDrift()) {
+      // Some resources are read from the cluster, which may have been starting. It answers now.
+      plan = preflight.observeReadOnly(plan.planContext(), planner::plan);
+    }
     plan.report(context, true);
     plan.markUnchanged(context);
-    LiveVerification liveVerification =
-        new LiveVerification(context.gateRunner(phaseList).withShortTimeouts());
-    List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(phaseList));
     if (closed.isEmpty()) {
-      closed.addAll(liveVerification.checkWriting(phaseList));
+      closed.addAll(liveVerification.checkWriting(plan.phaseList()));
     }
-    closed.forEach(
-        gate ->
-            context
-                .hostOutcomes()
-                .markIncomplete(LiveVerification.affectedHosts(gate, plan.planContext())));
+    for (Gate gate : closed) {
+      context
+          .hostOutcomes()
+          .markIncomplete(LiveVerification.affectedHosts(gate, plan.planContext()));
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.report;
 
+import io.groundwork.agent.resource.Difference;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Terminal.Style;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class PhaseLines {
   /** Counts a resource that was changed, or joins hosts where it differs in the same way. */
   void add(Event.ResourceDone event) {
     if (event.outcome() == Outcome.WOULD_CHANGE) {
-      String what = event.resource() + " differs" + Format.drift(event.drift());
+      String what = event.resource() + " " + comparison(event.drift());
       String error = event.error() == null ? "" : event.error();
       String title = Format.joined(event.component(), event.phase(), what, error);
       complete.computeIfAbsent(title, key -> new Changes()).hosts.add(event.host());
@@ -53,6 +54,12 @@ final class PhaseLines {
       changes.count++;
       changes.millis += event.millis();
     }
+  }
+
+  private static String comparison(List<Difference> drift) {
+    return !drift.isEmpty() && drift.stream().allMatch(Difference::couldNotBeRead)
+        ? drift.get(0).seen().lines().findFirst().orElseThrow()
+        : "differs" + Format.drift(drift);
   }
 
   /** Completes the phase that has taken this time, if it has changed anything. */

@@ -57,7 +57,7 @@ class ReadOnlyRunTest {
     assertThat(scenario.events(Event.GateChecked.class))
         .extracting("gate")
         .containsExactly("quorum");
-    assertThat(scenario.journal.of(" observe")).containsExactlyInAnyOrder("a observe", "b observe");
+    assertThat(scenario.journal.of(" observe")).containsOnly("a observe", "b observe");
     assertThat(hostStates.complete()).containsExactly("a");
   }
 

@@ -231,6 +231,16 @@ class SummaryTest {
   }
 
   @Test
+  void verifySaysWhyAValueCouldNotBeRead() {
+    try (Report report = console.open(false, new RunSummary())) {
+      report.add(wouldChange(new Difference("limit", "unknown, the cluster did not answer", "2")));
+      report.finish(HostStates.of(1));
+    }
+    assertThat(console.out.toString().lines())
+        .contains("node1 · kafka · Configure · file /etc/x unknown, the cluster did not answer");
+  }
+
+  @Test
   void checkShowsFailedChecksAndCountsTheOthers() {
     try (Report report = console.open(false, new CheckSummary())) {
       report.add(new Event.Finding("node1", "clock", Level.PASS, "2 ms", "", "", false));
