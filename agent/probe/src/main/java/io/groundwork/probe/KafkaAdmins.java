@@ -2,46 +2,87 @@ package io.groundwork.probe;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Keeps one admin client for each cluster, because the gates of a run ask the same cluster many
- * times. Clients can be used by several threads.
+ * times. Clients can be used by several threads. Each calls {@link #release} when its query ends.
  */
 final class KafkaAdmins {
   private static final Duration END = Duration.ofSeconds(30);
 
   private final Map<String, Admin> clients = new HashMap<>();
 
+  /** The threads that use each open client, including forgotten clients. */
+  private final Map<Admin, Set<Thread>> users = new HashMap<>();
+
+  private final Executor closer;
+
+  KafkaAdmins() {
+    this(KafkaAdmins::inBackground);
+  }
+
+  /**
+   * @param closer closes forgotten clients, which waits for their unanswered calls
+   */
+  KafkaAdmins(Executor closer) {
+    this.closer = closer;
+  }
+
+  private static void inBackground(Runnable closing) {
+    Thread thread = new Thread(closing, "close admin client");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
   /** Returns the client for a cluster's brokers, given as host:port, separated by commas. */
   synchronized Admin ofBrokers(String brokers) {
-    return clients.computeIfAbsent(
-        brokers, servers -> Admin.create(KafkaClientProperties.sharedAdmin(servers, "")));
+    return use(
+        clients.computeIfAbsent(
+            brokers, servers -> Admin.create(KafkaClientProperties.sharedAdmin(servers, ""))));
   }
 
   /** Returns the client for a cluster's controllers; it works while no broker runs. */
   synchronized Admin ofControllers(String controllers) {
-    return clients.computeIfAbsent(
-        "controllers " + controllers,
-        servers -> Admin.create(KafkaClientProperties.sharedAdmin("", controllers)));
+    return use(
+        clients.computeIfAbsent(
+            "controllers " + controllers,
+            servers -> Admin.create(KafkaClientProperties.sharedAdmin("", controllers))));
+  }
+
+  private Admin use(Admin admin) {
+    users.computeIfAbsent(admin, key -> new HashSet<>()).add(Thread.currentThread());
+    return admin;
   }
 
   /**
    * Forgets all clients, so that new ones connect again and ask the servers what they support.
-   * Queries in progress continue with theirs, which are closed in the background.
+   * Queries in progress continue with theirs.
    */
   synchronized void forgetAll() {
-    for (Admin admin : clients.values()) {
-      Thread closer = new Thread(() -> admin.close(END), "close admin client");
-      closer.setDaemon(true);
-      closer.start();
-    }
     clients.clear();
   }
 
+  /** Ends the current thread's use of clients. Forgotten clients without users are closed. */
+  synchronized void release() {
+    users.values().forEach(threads -> threads.remove(Thread.currentThread()));
+    for (Map.Entry<Admin, Set<Thread>> entry : List.copyOf(users.entrySet())) {
+      Admin admin = entry.getKey();
+      if (entry.getValue().isEmpty() && !clients.containsValue(admin)) {
+        users.remove(admin);
+        closer.execute(() -> admin.close(END));
+      }
+    }
+  }
+
   synchronized void close() {
-    clients.values().forEach(admin -> admin.close(Duration.ZERO));
+    users.keySet().forEach(admin -> admin.close(Duration.ZERO));
+    users.clear();
     clients.clear();
   }
 }

@@ -80,6 +80,8 @@ final class QueryDispatcher {
         throw e;
       }
       return answerKafka(query, deadline);
+    } finally {
+      admins.release();
     }
   }
 
