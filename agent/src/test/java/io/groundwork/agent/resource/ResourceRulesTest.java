@@ -192,35 +192,24 @@ class ResourceRulesTest {
         .allSatisfy(m -> assertThat(m.getParameterTypes()).containsExactly(NodeView.class));
   }
 
+  /** The rules share one machine, because preparing it takes most of the time. */
   @ParameterizedTest
   @MethodSource("resources")
-  void observingWritesNothing(Resource resource) throws IOException {
+  void observingWritesNothingAndApplyingLeavesNoDriftOrTemporaryFiles(Resource resource)
+      throws IOException {
     TempMachine machine = machineBefore(resource);
     Map<String, String> before = machine.state();
     resource.observe(machine.view());
-    assertThat(machine.state()).isEqualTo(before);
-    assertThat(machine.commands).isEmpty();
-  }
+    assertThat(machine.state()).as("files after observing").isEqualTo(before);
+    assertThat(machine.commands).as("commands while observing").isEmpty();
 
-  @ParameterizedTest
-  @MethodSource("resources")
-  void applyingLeavesNoDriftAndASecondRunChangesNothing(Resource resource) throws IOException {
-    TempMachine machine = machineBefore(resource);
     LiveNode node = machine.node();
     Drift drift = resource.observe(node);
     assertThat(drift.isEmpty()).isFalse();
     resource.apply(node, drift);
+    assertThat(machine.state().keySet()).noneMatch(path -> path.contains(".groundwork-"));
     assertThat(resource.observe(node)).isEqualTo(Drift.NONE);
     assertThat(resource.observe(machine.view())).isEqualTo(Drift.NONE);
-  }
-
-  @ParameterizedTest
-  @MethodSource("resources")
-  void applyingLeavesNoTemporaryFiles(Resource resource) throws IOException {
-    TempMachine machine = machineBefore(resource);
-    LiveNode node = machine.node();
-    resource.apply(node, resource.observe(node));
-    assertThat(machine.state().keySet()).noneMatch(path -> path.contains(".groundwork-"));
   }
 
   private TempMachine machineBefore(Resource resource) throws IOException {
