@@ -6,10 +6,12 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * A user's own command, with a condition that tells whether it is still needed. The condition is a
@@ -26,6 +28,7 @@ public record ConditionalCommand(
     implements Resource {
   private static final int SHOWN = 60;
   private static final int LAST_LINES = 10;
+  private static final Drift INCOMPLETE = Drift.of("last run", "incomplete", "complete");
 
   public ConditionalCommand {
     run = List.copyOf(run);
@@ -51,9 +54,10 @@ public record ConditionalCommand(
   @Override
   public Drift observe(NodeView node) throws IOException {
     String missing = missing(node);
-    return missing.isEmpty()
-        ? Drift.NONE
-        : Drift.of("needed", missing, creates.isEmpty() ? "exit code 0" : "exists");
+    if (missing.isEmpty()) {
+      return node.stat(marker()) == null ? Drift.NONE : INCOMPLETE;
+    }
+    return Drift.of("needed", missing, creates.isEmpty() ? "exit code 0" : "exists");
   }
 
   /** Returns what shows that the command has not run; empty if it has. */
@@ -73,19 +77,49 @@ public record ConditionalCommand(
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
+    if (drift.equals(INCOMPLETE)) {
+      // Only the user knows whether it is safe to repeat the command.
+      throw new IOException("its last run did not finish, but " + advice());
+    }
+    node.write(marker(), new byte[0], 0, 0, 0600);
     try {
       execute(node, run, seconds);
     } catch (IOException e) {
-      if (creates.isEmpty() || node.stat(creates) == null) {
-        throw e;
+      if (isConditionMet(node, e)) {
+        throw new IOException("it failed, but " + advice() + ". Cause: " + e.getMessage(), e);
       }
-      throw new IOException(
-          "it failed after it created "
-              + creates
-              + "; remove that, or the next run skips the command: "
-              + e.getMessage(),
-          e);
+      node.delete(marker());
+      throw e;
     }
+    node.delete(marker());
+  }
+
+  /** Evaluates the condition after a failure, which another error must not hide. */
+  private boolean isConditionMet(Node node, IOException failure) throws IOException {
+    try {
+      return missing(node).isEmpty();
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  private String advice() {
+    return (creates.isEmpty() ? line(unless) + " succeeds" : creates + " exists")
+        + ". To run it again, "
+        + (creates.isEmpty() ? "undo what it did" : "remove that")
+        + ". To accept the result, remove "
+        + marker();
+  }
+
+  /**
+   * Returns a file that exists while the command runs, and after it stopped half-way. It is named
+   * after the condition, so that it still counts when the user has corrected the command.
+   */
+  private String marker() {
+    byte[] condition = (creates + String.join("\0", unless)).getBytes(StandardCharsets.UTF_8);
+    String name = UUID.nameUUIDFromBytes(condition).toString().substring(0, 8);
+    return RevertContext.RECORDS + "command-" + name + "-incomplete";
   }
 
   private static void execute(Node node, List<String> argv, int seconds) throws IOException {
@@ -130,6 +164,9 @@ public record ConditionalCommand(
     @Override
     public void apply(Node node, Drift drift) throws IOException {
       execute(node, command.undo, command.seconds);
+      if (node.stat(command.marker()) != null) {
+        node.delete(command.marker());
+      }
     }
   }
 }
