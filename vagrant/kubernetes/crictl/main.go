@@ -21,6 +21,9 @@ const (
 
 func main() {
 	socket := flag.String("r", "unix:///run/containerd/containerd.sock", "socket of the container runtime")
+	// kubeadm 1.30 passes these, too.
+	flag.String("i", "", "ignored: images use the socket of the runtime")
+	flag.Bool("D", false, "ignored: there is no debug output")
 	flag.Parse()
 	if flag.NArg() == 0 {
 		fail(errors.New(usage))
