@@ -55,6 +55,13 @@ final class ClassDataArchive {
     verifyIsUsed();
   }
 
+  /** Writes only the options, with which the program starts without an archive of its own. */
+  void omit() throws IOException {
+    List<String> arguments = new ArrayList<>(OPTIONS);
+    arguments.addAll(List.of("-cp", program.jar, program.main));
+    Files.write(directory.resolve(program.kind + ".args"), arguments);
+  }
+
   /**
    * Runs the program with a training workload, and then with an empty input, to record the loaded
    * classes.

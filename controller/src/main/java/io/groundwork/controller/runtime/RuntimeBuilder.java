@@ -40,7 +40,7 @@ final class RuntimeBuilder {
   void build(Path into) throws IOException {
     Path image = into.resolve("image");
     Path probe = into.resolve("probe");
-    RuntimeImage linked = RuntimeImage.link(jdk, image);
+    RuntimeImage linked = RuntimeImage.create(jdk, image);
     linked.install(Program.PROBE, probeJar, probe);
     linked.install(Program.AGENT, agentJar, image);
     String glibc = GlibcRequirement.of(List.of(image.resolve("lib"), image.resolve("bin")));

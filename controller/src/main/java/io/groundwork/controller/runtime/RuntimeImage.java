@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
@@ -43,17 +44,46 @@ final class RuntimeImage {
   // and the jar, and tar stores only whole seconds.
   private static final FileTime STAMP = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
   private final Path home;
+  private final boolean runsHere;
 
-  private RuntimeImage(Path home) {
+  private RuntimeImage(Path home, boolean runsHere) {
     this.home = home;
+    this.runsHere = runsHere;
   }
 
   Path home() {
     return home;
   }
 
-  /** Links an image into a new directory. */
-  static RuntimeImage link(RuntimeJdk jdk, Path home) throws IOException {
+  /** Creates an image in a new directory. */
+  static RuntimeImage create(RuntimeJdk jdk, Path home) throws IOException {
+    if (jdk.runsHere()) {
+      link(jdk, home);
+    } else {
+      copy(jdk, home);
+    }
+    stamp(home);
+    return new RuntimeImage(home, jdk.runsHere());
+  }
+
+  /**
+   * Copies the runtime of a JDK for another machine, with all modules. Its own jlink does not run
+   * here, and that of the controller, if there is one, links only its own version.
+   */
+  private static void copy(RuntimeJdk jdk, Path home) throws IOException {
+    Files.createDirectories(home.resolve("bin"));
+    for (String part : List.of("bin/java", "conf", "lib", "release")) {
+      try (Stream<Path> files = Files.walk(jdk.home().resolve(part))) {
+        for (Path file : (Iterable<Path>) files::iterator) {
+          if (!file.endsWith("src.zip") && !file.endsWith("ct.sym")) {
+            Files.copy(file, home.resolve(jdk.home().relativize(file)), LinkOption.NOFOLLOW_LINKS);
+          }
+        }
+      }
+    }
+  }
+
+  private static void link(RuntimeJdk jdk, Path home) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(jdk.home().resolve("bin/jlink").toString());
     if (Files.isDirectory(jdk.home().resolve("jmods"))) {
@@ -66,20 +96,23 @@ final class RuntimeImage {
     delete(home.resolve("legal"));
     delete(home.resolve("bin/keytool"));
     delete(home.resolve("bin/rmiregistry"));
-    stamp(home);
-    return new RuntimeImage(home);
   }
 
   /**
    * Installs a program in a directory: the jar, its options, and a class-data archive that the JVM
-   * is verified to use.
+   * is verified to use. Only a JVM that runs here can write such an archive.
    */
   void install(Program program, Path jar, Path directory) throws IOException {
     Files.createDirectories(directory);
     Path copy = directory.resolve(program.jar);
     Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING);
     Files.setLastModifiedTime(copy, STAMP);
-    new ClassDataArchive(home, program, directory).build();
+    ClassDataArchive archive = new ClassDataArchive(home, program, directory);
+    if (runsHere) {
+      archive.build();
+    } else {
+      archive.omit();
+    }
     stamp(directory);
   }
 
