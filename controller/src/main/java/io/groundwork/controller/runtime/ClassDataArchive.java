@@ -56,7 +56,7 @@ final class ClassDataArchive {
   }
 
   /** Writes only the options, with which the program starts without an archive of its own. */
-  void omit() throws IOException {
+  void writeOptionsOnly() throws IOException {
     List<String> arguments = new ArrayList<>(OPTIONS);
     arguments.addAll(List.of("-cp", program.jar, program.main));
     Files.write(directory.resolve(program.kind + ".args"), arguments);

@@ -40,9 +40,9 @@ final class RuntimeBuilder {
   void build(Path into) throws IOException {
     Path image = into.resolve("image");
     Path probe = into.resolve("probe");
-    RuntimeImage linked = RuntimeImage.create(jdk, image);
-    linked.install(Program.PROBE, probeJar, probe);
-    linked.install(Program.AGENT, agentJar, image);
+    RuntimeImage runtimeImage = RuntimeImage.create(jdk, image);
+    runtimeImage.install(Program.PROBE, probeJar, probe);
+    runtimeImage.install(Program.AGENT, agentJar, image);
     String glibc = GlibcRequirement.of(List.of(image.resolve("lib"), image.resolve("bin")));
     String from = "recipe " + RECIPE + " " + jdk.version() + " " + jdk.arch();
     String agentDigest = Sha256.of(from + " agent " + Sha256.of(agentJar));

@@ -111,7 +111,7 @@ final class RuntimeImage {
     if (runsHere) {
       archive.build();
     } else {
-      archive.omit();
+      archive.writeOptionsOnly();
     }
     stamp(directory);
   }

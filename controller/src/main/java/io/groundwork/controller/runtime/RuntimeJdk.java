@@ -62,16 +62,16 @@ record RuntimeJdk(Path home, Map<String, String> release) {
 
   /** Returns its CPU architecture, as printed by {@code uname -m}. */
   String arch() {
-    return unameOf(release.getOrDefault("OS_ARCH", ""));
+    return normalizeArch(release.getOrDefault("OS_ARCH", ""));
   }
 
   /** Checks whether the controller can run its programs. */
   boolean runsHere() {
     return System.getProperty("os.name").equals("Linux")
-        && arch().equals(unameOf(System.getProperty("os.arch")));
+        && arch().equals(normalizeArch(System.getProperty("os.arch")));
   }
 
-  private static String unameOf(String arch) {
+  private static String normalizeArch(String arch) {
     return switch (arch) {
       case "amd64", "x64" -> "x86_64";
       case "arm64" -> "aarch64";
