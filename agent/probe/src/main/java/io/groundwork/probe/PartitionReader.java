@@ -10,8 +10,10 @@ import io.groundwork.probe.ClientErrors.UnansweredException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * each partition, and counts or lists them. A partition without a state has no replicas in sync. If
  * existing data cannot be read, the query fails, so that such partitions are never taken for in
  * sync.
+ *
+ * <p>Deleted topics are left out. Their znodes stay until every broker that had a replica is back,
+ * and their replicas never get in sync again.
  */
 final class PartitionReader {
   /**
@@ -100,7 +105,13 @@ final class PartitionReader {
         });
     String path = chroot + "/controller";
     readIfExists(path, data -> controller = KafkaZnodes.controller(data));
-    pipeline.children(topics, names -> there(names).forEach(this::topic));
+    // ZooKeeper answers in the order of the requests.
+    Set<String> deleted = new HashSet<>();
+    pipeline.children(chroot + "/admin/delete_topics", names -> deleted.addAll(there(names)));
+    pipeline.children(
+        topics,
+        names ->
+            there(names).stream().filter(name -> !deleted.contains(name)).forEach(this::topic));
   }
 
   private void topic(String name) {

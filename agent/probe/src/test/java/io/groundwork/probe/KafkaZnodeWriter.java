@@ -15,6 +15,8 @@ final class KafkaZnodeWriter {
         List.of("", "/brokers", "/brokers/ids", "/brokers/topics", "/config", "/config/topics")) {
       server.create(chroot + each, "");
     }
+    server.create(chroot + "/admin", "");
+    server.create(chroot + "/admin/delete_topics", "");
     for (int each : brokers) {
       server.create(
           chroot + "/brokers/ids/" + each,
@@ -42,6 +44,12 @@ final class KafkaZnodeWriter {
       server.create(topic(name) + "/partitions/" + i, "");
       server.create(state(name, i), isr(replicas(i, replication, brokers).toString()));
     }
+    server.flush();
+  }
+
+  /** Marks a topic as deleted. Its znodes stay, as they do while one of its brokers is down. */
+  void markDeleted(String name) throws Exception {
+    server.create(chroot + "/admin/delete_topics/" + name, "");
     server.flush();
   }
 

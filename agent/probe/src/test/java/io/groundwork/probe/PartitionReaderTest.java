@@ -60,6 +60,15 @@ class PartitionReaderTest {
         TIMEOUT_MILLIS);
   }
 
+  private Answer.AssignedPartitions assignedTo(BrokerSet brokers) throws Exception {
+    KafkaQuery.Assignments query =
+        new KafkaQuery.Assignments(
+            MetadataSource.ofZooKeeper(server.connect(), "/kafka"), brokers, TIMEOUT_MILLIS);
+    return (Answer.AssignedPartitions)
+        PartitionReader.listAssignments(
+            server.sessions(), query, new QueryDeadline(TIMEOUT_MILLIS));
+  }
+
   @Test
   void aClusterWithoutTopicsHasNoPartitions() throws Exception {
     assertThat(ask(BrokerSet.NONE))
@@ -103,13 +112,7 @@ class PartitionReaderTest {
   void thePartitionsOfABrokerAreListed() throws Exception {
     kafka.topic("a", 2, 3, 3, "");
     kafka.topic("b", 3, 1, 3, "");
-    KafkaQuery.Assignments query =
-        new KafkaQuery.Assignments(
-            MetadataSource.ofZooKeeper(server.connect(), "/kafka"), ONE, TIMEOUT_MILLIS);
-    Answer.AssignedPartitions assignedPartitions =
-        (Answer.AssignedPartitions)
-            PartitionReader.listAssignments(
-                server.sessions(), query, new QueryDeadline(TIMEOUT_MILLIS));
+    Answer.AssignedPartitions assignedPartitions = assignedTo(ONE);
     assertThat(assignedPartitions.registeredBrokers()).containsExactly(0, 1, 2);
     assertThat(assignedPartitions.partitions())
         .extracting(PartitionReplicas::topic)
@@ -117,6 +120,20 @@ class PartitionReaderTest {
     assertThat(assignedPartitions.partitions())
         .allMatch(partition -> partition.replicas().contains(1))
         .allMatch(partition -> partition.inSync().contains(1));
+  }
+
+  @Test
+  void aDeletedTopicThatWaitsForABrokerIsLeftOut() throws Exception {
+    kafka.topic("kept", 1, 3, 3, "");
+    Answer.Partitions before = ask(ONE);
+    kafka.topic("deleted", 1, 3, 3, "");
+    server.set(kafka.state("deleted", 0), KafkaZnodeWriter.isr("[2]"));
+    kafka.markDeleted("deleted");
+
+    assertThat(ask(ONE)).isEqualTo(before);
+    assertThat(assignedTo(ONE).partitions())
+        .extracting(PartitionReplicas::topic)
+        .containsExactly("kept");
   }
 
   @Test

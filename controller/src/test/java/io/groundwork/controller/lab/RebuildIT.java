@@ -147,6 +147,16 @@ class RebuildIT {
   }
 
   @Test
+  void aTopicThatWasDeletedWhileTheBrokerWasAwayDoesNotBlockItsRebuild() {
+    topics("--create --topic deleted --replica-assignment 0:1:2");
+    lab.asRoot("node2", "systemctl stop kafka; rm -r /var/lib/kafka");
+    topics("--delete --topic deleted");
+
+    rebuild("node2").expectExit(0);
+    verify();
+  }
+
+  @Test
   void aMemberWithoutItsDataReturnsOnlyByARebuild() {
     lab.asRoot("node3", "systemctl stop zookeeper; rm -r /var/lib/zookeeper/*");
 
