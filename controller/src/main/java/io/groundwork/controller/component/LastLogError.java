@@ -6,8 +6,12 @@ import java.util.regex.Pattern;
 /** Finds the log line that best describes a failure without a known cause. */
 public final class LastLogError {
   private static final int MOST = 200;
+
+  /** Words in the name of a property do not count, because Kafka logs all its settings. */
   private static final Pattern ERROR =
-      Pattern.compile("\\b(?:ERROR|FATAL|Error|Exception|error|failed|fatal|cannot)\\b|E[0-9]{4} ");
+      Pattern.compile(
+          "\\b(?:ERROR|FATAL|Error|Exception)\\b|E[0-9]{4} "
+              + "|(?<!\\w\\.)\\b(?:error|failed|fatal|cannot)\\b(?!\\.\\w)");
 
   /**
    * Lines without information: those that end the log of every failed JVM, those that systemd

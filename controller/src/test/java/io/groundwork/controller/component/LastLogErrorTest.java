@@ -16,4 +16,11 @@ class LastLogErrorTest {
     assertThat(LastLogError.of(ERROR + "\n" + WARNING)).isEqualTo(ERROR);
     assertThat(LastLogError.of(WARNING)).isEmpty();
   }
+
+  @Test
+  void theNameOfAPropertyIsNotAnError() {
+    String error = "kafka[7]: the lookup of node2 failed.";
+    String setting = "kafka[7]: \tconnection.failed.authentication.delay.ms = 100";
+    assertThat(LastLogError.of(error + "\n" + setting)).isEqualTo(error);
+  }
 }
