@@ -77,7 +77,9 @@ final class ConsoleLines {
           case WOULD_CHANGE -> style.changed("differs") + Format.drift(e.drift());
           case STUCK -> style.bad("failed") + Format.drift(e.drift());
         };
-    String error = e.error() == null ? "" : e.error();
+    // The line says already which resource has failed.
+    String repeated = e.resource() + " could not be applied · ";
+    String error = e.error() == null ? "" : e.error().replace(repeated, "");
     return Format.joined(
         e.host(),
         e.component(),
