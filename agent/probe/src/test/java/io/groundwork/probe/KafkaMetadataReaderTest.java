@@ -70,8 +70,8 @@ class KafkaMetadataReaderTest {
     assertThat(counted.counts())
         .extracting(PartitionCount::partitionHealth)
         .containsExactly(
-            new PartitionHealth(3, 2, 3, 2, true, true, true, 2, false),
-            new PartitionHealth(2, 1, 1, 1, false, true, false, 2, true));
+            new PartitionHealth(3, 2, 3, 2, true, true, true, false, 2, false),
+            new PartitionHealth(2, 1, 1, 1, false, true, false, false, 2, true));
   }
 
   @Test

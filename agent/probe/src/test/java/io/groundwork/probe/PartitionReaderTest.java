@@ -101,10 +101,10 @@ class PartitionReaderTest {
     assertThat(seen.counts())
         .extracting(PartitionCount::partitionHealth)
         .containsExactlyInAnyOrder(
-            new PartitionHealth(3, 2, 3, 2, true, true, true, 2, false),
-            new PartitionHealth(3, 2, 2, 2, false, true, false, 2, false),
-            new PartitionHealth(1, 1, 1, 1, true, true, false, 0, true),
-            new PartitionHealth(1, 0, 1, 0, true, true, true, 0, true));
+            new PartitionHealth(3, 2, 3, 2, true, true, true, false, 2, false),
+            new PartitionHealth(3, 2, 2, 2, false, true, false, false, 2, false),
+            new PartitionHealth(1, 1, 1, 1, true, true, false, false, 0, true),
+            new PartitionHealth(1, 0, 1, 0, true, true, true, false, 0, true));
     assertThat(seen.counts().stream().mapToInt(PartitionCount::partitionCount).sum()).isEqualTo(6);
   }
 

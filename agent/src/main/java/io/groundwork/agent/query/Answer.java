@@ -113,6 +113,7 @@ public sealed interface Answer {
    * @param isFullyInSync whether all replicas are in sync
    * @param isRemainderInSync whether all replicas are in sync, ignoring separately counted brokers
    * @param isExcludedBrokerInSync whether a registered broker that is counted separately is in sync
+   * @param isOffline whether no registered broker is in sync, so that there is no leader
    * @param minimum min.insync.replicas of the topic; 0 if it has none
    * @param isTopicNamed whether the query names the topic
    */
@@ -124,6 +125,7 @@ public sealed interface Answer {
       boolean isFullyInSync,
       boolean isRemainderInSync,
       boolean isExcludedBrokerInSync,
+      boolean isOffline,
       int minimum,
       boolean isTopicNamed) {
 
@@ -143,6 +145,7 @@ public sealed interface Answer {
           inSync.containsAll(replicas),
           replicas.stream().allMatch(id -> apart.contains(id) || inSync.contains(id)),
           inSync.stream().anyMatch(id -> apart.contains(id) && registered.contains(id)),
+          inSync.stream().noneMatch(registered::contains),
           own,
           query.named().contains(partition.topic()));
     }

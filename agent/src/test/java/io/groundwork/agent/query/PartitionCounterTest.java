@@ -48,7 +48,7 @@ class PartitionCounterTest {
         .satisfies(
             partitionCount ->
                 assertThat(partitionCount.partitionHealth())
-                    .isEqualTo(new PartitionHealth(3, 2, 3, 2, true, true, true, 2, false)));
+                    .isEqualTo(new PartitionHealth(3, 2, 3, 2, true, true, true, false, 2, false)));
   }
 
   @Test
@@ -59,7 +59,7 @@ class PartitionCounterTest {
     counting.add(0, List.of(partition("a", 0, List.of(1))));
     assertThat(counting.counts())
         .extracting(PartitionCount::partitionHealth)
-        .containsExactly(new PartitionHealth(3, 1, 1, 1, false, true, false, 0, false));
+        .containsExactly(new PartitionHealth(3, 1, 1, 1, false, true, false, false, 0, false));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.groundwork.controller.command.CurrentRun.ProcessStart;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.history.RunLogs;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,13 +43,14 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    StatusOperation operation = new StatusOperation(plan, new RunLogs(LocalDirectories.runs()));
     if (!watch) {
-      return new CommandExecution(options, CommandKind.STATUS).run(new StatusOperation(plan));
+      return new CommandExecution(options, CommandKind.STATUS).run(operation);
     }
     while (true) {
       // Connects anew each time, so that hosts that come back are seen.
       CommandExecution look = new CommandExecution(options, CommandKind.WATCH);
-      int exit = look.run(new StatusOperation(plan));
+      int exit = look.run(operation);
       if (exit == ExitCodes.BAD_INPUT || exit == ExitCodes.INTERNAL_ERROR) {
         return exit;
       }

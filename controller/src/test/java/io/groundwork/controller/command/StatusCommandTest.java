@@ -11,18 +11,26 @@ import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.history.RunLogs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(20)
 class StatusCommandTest {
   private final RunScenario scenario = new RunScenario();
   private final AtomicReference<Verdict> quorum = new AtomicReference<>(new Verdict.Pass("one"));
   private final FakeComponent keeper = scenario.component("keeper", "keeper");
+  @TempDir Path runs;
 
   @BeforeEach
   void oneHostWithOneService() {
@@ -39,7 +47,7 @@ class StatusCommandTest {
   }
 
   private List<StatusLine> status() {
-    scenario.run(new StatusOperation(false));
+    scenario.run(new StatusOperation(false, new RunLogs(runs)));
     return scenario.events(ClusterStatus.class).get(0).lines();
   }
 
@@ -83,5 +91,46 @@ class StatusCommandTest {
                 "keeper", "a", "away", Level.ERROR, "keeper.service is failed for 12 min"));
     assertThat(scenario.journal.of("gate quorum")).isEmpty();
     assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @Test
+  void aServiceThatWasNeverInstalledIsNotCalledInactive() {
+    scenario.nodes.get("a").answers =
+        query -> new Answer.Tree(Map.of("load", "not-found", "active", "inactive", "sub", "dead"));
+    assertThat(status())
+        .contains(
+            new StatusLine("keeper", "a", "away", Level.ERROR, "keeper.service is not installed"));
+  }
+
+  @Test
+  void theLastRunOnAnUnreachableHostIsNamed() throws IOException {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    scenario.host("b", "keeper").unreachable = "no route to host";
+    scenario.host("c", "keeper").unreachable = "no route to host";
+    pastRun(5, "test", "install", "'whole':['a','b']");
+    pastRun(3, "test", "stop", "'whole':['b']");
+    pastRun(2, "test", "verify", "'whole':['a'],'unreachable':['b']");
+    pastRun(1, "other", "install", "'whole':['b','c']");
+
+    assertThat(status())
+        .filteredOn(line -> line.component().equals("hosts"))
+        .extracting(line -> line.host() + ": " + line.text())
+        .containsExactly(
+            "b: last run there: groundwork stop by ann@desk, 3 h 0 min ago",
+            "c: no recent run on this machine has reached it");
+    assertThat(scenario.exit()).isEqualTo(4);
+  }
+
+  private void pastRun(int hoursAgo, String cluster, String command, String hosts)
+      throws IOException {
+    Instant began = Instant.now().minus(Duration.ofHours(hoursAgo));
+    String log =
+        """
+        {'event':'start','began':'%s','command':'%s','user':'ann','controller':'desk'}
+        {'event':'inventory','cluster':'%s'}
+        {'event':'summary',%s,'exit':0}
+        """
+            .formatted(began, command, cluster, hosts);
+    Files.writeString(runs.resolve(began.getEpochSecond() + ".jsonl"), log.replace('\'', '"'));
   }
 }

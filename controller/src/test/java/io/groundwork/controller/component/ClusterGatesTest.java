@@ -226,7 +226,29 @@ class ClusterGatesTest {
     assertThat(check("kafka", "partitions in sync", null))
         .isEqualTo(
             new NotYet(
-                "2 of 2 partitions not in full ISR: t-0 has [] of [0, 1], t-1 has [2] of [1, 2]"));
+                "2 of 2 partitions not in full ISR: t-0 has [] of [0, 1], t-1 has [2] of [1, 2];"
+                    + " offline: 1 (t-0)"));
+  }
+
+  @Test
+  void partitionsThatLackOnlyAnUnreachableBrokerAreCounted() {
+    setUpHealthyCluster();
+    cluster.unreachable("node1");
+    znodes.remove("/kafka/brokers/ids/0");
+    state("t", 0, "[1]");
+    assertThat(check("kafka", "partitions in sync", null))
+        .isEqualTo(
+            new Pass(
+                "1 of 2 partitions lack a replica on a machine that is away; all other replicas"
+                    + " are in sync"));
+  }
+
+  @Test
+  void aPartitionIsOfflineIfItsLastReplicaInSyncIsDown() {
+    setUpHealthyCluster();
+    znodes.remove("/kafka/brokers/ids/0");
+    state("t", 0, "[0]");
+    assertThat(check("kafka", "partitions in sync", null).why()).endsWith("offline: 1 (t-0)");
   }
 
   @Test

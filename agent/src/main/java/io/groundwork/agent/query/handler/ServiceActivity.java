@@ -49,6 +49,9 @@ final class ServiceActivity {
       seen.put("active", state.active());
       seen.put("sub", state.sub());
       seen.put("pid", Integer.toString(state.mainPid()));
+      if (state.load().equals("not-found")) {
+        seen.put("load", state.load());
+      }
       if (state.mainPid() > 0) {
         long bytes = bytes(state.mainPid());
         if (bytes >= 0) {

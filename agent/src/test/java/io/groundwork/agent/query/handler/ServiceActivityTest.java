@@ -84,6 +84,14 @@ class ServiceActivityTest {
   }
 
   @Test
+  void aMissingUnitIsReported() {
+    unitProperties = "LoadState=not-found\nActiveState=inactive\nSubState=dead\nMainPID=0\n";
+    assertThat(answer())
+        .isInstanceOfSatisfying(
+            Answer.Tree.class, tree -> assertThat(tree.data()).containsEntry("load", "not-found"));
+  }
+
+  @Test
   void theAgeOfAStoppedServiceIsReturned() throws IOException {
     Files.createDirectories(root.resolve("proc"));
     Files.writeString(root.resolve("proc/uptime"), "3600.50 7000.00\n");

@@ -154,7 +154,9 @@ final class ServiceStates {
       String sub = seen.getOrDefault("sub", active);
       text = service.unit() + " is " + active + (sub.equals(active) ? "" : " (" + sub + ")");
       String seconds = seen.get("seconds");
-      if (seconds != null) {
+      if ("not-found".equals(seen.get("load"))) {
+        text = service.unit() + " is not installed";
+      } else if (seconds != null) {
         text += " for " + Format.age(Long.parseLong(seconds));
       } else if (!seen.getOrDefault("pid", "0").equals("0")) {
         text += ", but port " + service.port() + " is closed";

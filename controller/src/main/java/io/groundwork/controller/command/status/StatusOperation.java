@@ -22,6 +22,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.history.RunLogs;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,12 +41,15 @@ public final class StatusOperation implements Operation {
   private static final Map<String, String> RELEASE = Map.of("JAVA_VERSION", "17");
 
   private final boolean plans;
+  private final RunLogs runLogs;
 
   /**
    * @param plans whether to add what an install would change
+   * @param runLogs the past runs on this machine
    */
-  public StatusOperation(boolean plans) {
+  public StatusOperation(boolean plans, RunLogs runLogs) {
     this.plans = plans;
+    this.runLogs = runLogs;
   }
 
   @Override
@@ -76,7 +80,10 @@ public final class StatusOperation implements Operation {
         context.executor().start(() -> new StoppableHosts(context, planContext, services).lines());
     CompletableFuture<List<StatusLine>> unprotected =
         context.executor().start(() -> unprotected(context, phases, services));
-    List<StatusLine> lines = new ArrayList<>(services.lines());
+    List<StatusLine> lines = new ArrayList<>();
+    String cluster = planContext.inventory().cluster();
+    lines.addAll(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
+    lines.addAll(services.lines());
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stoppable));
     lines.addAll(HostExecutor.join(unprotected));

@@ -52,11 +52,33 @@ record PartitionsInSync(Brokers brokers, BrokerSet gone) implements KafkaGate {
                     && !partitionHealth.isExcludedBrokerInSync());
     int behind = partitionStatus.count(late);
     if (behind == 0) {
-      String but = gone.equals(BrokerSet.NONE) ? "" : ", except on broker " + gone.ids();
-      return new Verdict.Pass(
-          all == 0 ? "no partitions yet" : all + " partitions, all in full ISR" + but);
+      return new Verdict.Pass(proof(partitionStatus) + offline(partitionStatus));
     }
-    return new Verdict.NotYet(
-        behind + " of " + all + " partitions not in full ISR: " + partitionStatus.examples(late));
+    String which = partitionStatus.examples(late) + offline(partitionStatus);
+    return new Verdict.NotYet(behind + " of " + all + " partitions not in full ISR: " + which);
+  }
+
+  private static String proof(PartitionStatus partitionStatus) {
+    int all = partitionStatus.all();
+    int lacking = partitionStatus.count(partitionHealth -> !partitionHealth.isFullyInSync());
+    if (lacking == 0) {
+      return all == 0 ? "no partitions yet" : all + " partitions, all in full ISR";
+    }
+    return lacking
+        + " of "
+        + all
+        + " partitions lack a replica on a machine that is away; all other replicas are in sync";
+  }
+
+  /** The ISR does not show these partitions: Kafka may keep the last replica in it. */
+  private static String offline(PartitionStatus partitionStatus) {
+    int offline = partitionStatus.count(PartitionHealth::isOffline);
+    return offline == 0
+        ? ""
+        : "; offline: "
+            + offline
+            + " ("
+            + partitionStatus.examples(PartitionHealth::isOffline, String::valueOf)
+            + ")";
   }
 }
