@@ -1,0 +1,48 @@
+package io.groundwork.controller.lab;
+
+/**
+ * The tags that say where a lab test runs. A class names its suite; a test that also has {@link
+ * #MAIN_JOB} or {@link #CI} runs there instead.
+ */
+final class Suite {
+  /** Runs in {@code mvn verify}. */
+  static final String MAIN_JOB = "main-job";
+
+  /** Runs in {@code .ci/run}: the tests that best guard against lost data and broken upgrades. */
+  static final String CI = "ci";
+
+  /** Faults during a change, interrupted runs, and services that do not start. */
+  static final String FAULTS = "faults";
+
+  /** Rolling restarts and upgrades. */
+  static final String CHANGES = "changes";
+
+  /** Edits of the inventory of a running cluster, and the values in force. */
+  static final String SETTINGS = "settings";
+
+  /** Members that join, leave or are rebuilt. */
+  static final String SCALING = "scaling";
+
+  /** Encryption, accounts and keys. */
+  static final String SECURITY = "security";
+
+  /** What is particular to ZooKeeper, and to Kafka 3 with it. */
+  static final String ZOOKEEPER = "zookeeper";
+
+  /** Checks, packages, firewalls, reports and reset. */
+  static final String HOSTS = "hosts";
+
+  /** Other C libraries and Debian releases, the packed release, and ways to log in. */
+  static final String PLATFORMS = "platforms";
+
+  /** Clusters that the released version installed. */
+  static final String RELEASE = "release";
+
+  /** Kubernetes and what runs on it. */
+  static final String KUBERNETES = "kubernetes";
+
+  /** Virtual machines with their own kernel. */
+  static final String MACHINES = "machines";
+
+  private Suite() {}
+}
