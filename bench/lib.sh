@@ -1,76 +1,56 @@
 # shellcheck shell=bash
-# What the measurements share.
-# shellcheck disable=SC2034
+# Timing, and the tables that the parts print.
+# shellcheck disable=SC2034,SC2154
 
-# read_lab DIRECTORY: names, addresses, ids and archives from the lab's own inventory.
-read_lab() {
-  lab_directory=$1
-  local file=$1/hosts-zookeeper.yaml
-  mapfile -t names < <(sed -nE 's/^  (node[0-9]+): .*/\1/p' "$file")
-  mapfile -t addresses < <(sed -nE 's/^  node[0-9]+: \{address: ([0-9.]+),.*/\1/p' "$file")
-  mapfile -t zookeeper_ids < <(sed -nE 's/.*zookeeper: \{id: ([0-9]+)\}.*/\1/p' "$file")
-  mapfile -t kafka_ids < <(sed -nE 's/.*kafka: \{id: ([0-9]+)\}.*/\1/p' "$file")
-  mapfile -t archives < <(sed -nE 's/^    archive: (.*)$/\1/p' "$file")
-  mapfile -t versions < <(sed -nE 's/^    version: (.*)$/\1/p' "$file")
-  jdk_archive=${archives[0]} zookeeper_archive=${archives[1]} kafka_archive=${archives[2]}
-  jdk_version=$(sed -E 's/.*jdk-(.*)\.tar\.gz$/\1/' <<<"$jdk_archive")
-  zookeeper_version=${versions[0]} kafka_version=${versions[1]}
-}
-
-# on INDEX COMMAND: by plain OpenSSH.
-on() {
-  ssh -F /dev/null -i "$lab_directory/id_ed25519" -o IdentitiesOnly=yes -o LogLevel=ERROR \
-    -o UserKnownHostsFile="$lab_directory/known_hosts" -o StrictHostKeyChecking=yes "vagrant@${addresses[$1]}" "$2"
-}
-
-# Whether ZooKeeper serves at $1. An open port says less: install tries its ports with listeners of its own first.
-zookeeper_serves() {
-  # shellcheck disable=SC2016
-  timeout 1 bash -c 'exec 3<>"/dev/tcp/$1/2181" && echo srvr >&3 && grep -q ^Mode: <&3' - "$1" 2>/dev/null
-}
-
-# Whether $1 takes connections on Kafka's port; to be asked once ZooKeeper serves everywhere.
-kafka_answers() { (exec 3<>"/dev/tcp/$1/9092") 2>/dev/null; }
-
-# Returns when ZooKeeper serves on every host, and then Kafka's port answers there.
-all_answer() {
-  local address question limit=$((SECONDS + 120))
-  for question in zookeeper_serves kafka_answers; do
-    for address in "${addresses[@]}"; do
-      until "$question" "$address"; do
-        [ "$SECONDS" -lt "$limit" ] || { echo "bench: $address: no $question" >&2; return 1; }
-        sleep 0.05
-      done
-    done
-  done
-}
+groundwork() { "$root/groundwork" "$@"; }
 
 # now: milliseconds.
 now() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
-# timed COMMAND…: sets millis. Its output goes to the caller's $log, and is shown where it fails.
-# shellcheck disable=SC2154
+# timed COMMAND…: sets millis. The command's output goes to $log, and is shown if it fails.
 timed() {
   local began
   began=$(now)
-  "$@" >"$log" 2>&1 </dev/null || { grep -vE "\"(pass|same|changed)\"" "$log" | tail -n 20 >&2; echo "bench: failed: $*" >&2; return 1; }
+  "$@" >"$log" 2>&1 </dev/null || { tail -n 20 "$log" >&2; echo "bench: failed: $*" >&2; exit 1; }
   millis=$(($(now) - began))
+}
+
+# repeated N PREPARATION COMMAND…: sets millis to the median of N runs. PREPARATION runs before each of them, and is not timed.
+repeated() {
+  local times=()
+  while [ ${#times[@]} -lt "$1" ]; do
+    "$2"
+    timed "${@:3}"
+    times+=("$millis")
+  done
+  echo "bench: ${*:3}: ${times[*]} ms" >&2
+  millis=$(median "${times[@]}")
 }
 
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : int((v[NR / 2] + v[NR / 2 + 1]) / 2) }'; }
 
-seconds() { awk -v ms="$1" 'BEGIN { printf "%.2f s", ms / 1000 }'; }
+# seconds MILLISECONDS: with two digits that count, or as whole seconds.
+seconds() { LC_ALL=C awk -v s="$1" 'BEGIN { s /= 1000; printf s < 1 ? "%.2f s" : s < 10 ? "%.1f s" : "%.0f s", s }'; }
 
-ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
+ratio() { LC_ALL=C awk -v a="$1" -v b="$2" 'BEGIN { printf "%.1f", a / b }'; }
 
-# row WHAT TIMES…: the median, and all of them.
+# Describes the last timed command: its time, and its lines of output at 80 columns.
+time_and_lines() { echo "$(seconds "$millis"), $(LC_ALL=C.UTF-8 sed -E 's/ +$//; s/.{80}/&\n/g; s/\n$//' "$log" | wc -l) lines"; }
+
+# row CELL…: a row of a Markdown table.
 row() {
-  local what=$1
-  shift
-  printf '  %-44s %9s   (%s ms)\n' "$what" "$(seconds "$(median "$@")")" "$*"
+  printf '| %s ' "$@"
+  echo '|'
 }
 
-# held WHAT VALUE LIMIT: whether a target is met.
-held() {
-  awk -v what="$1" -v v="$2" -v l="$3" 'BEGIN { printf "  %-44s %9s   %s (at most %s)\n", what, v, v <= l ? "met" : "MISSED", l }'
+# table TITLE…: the head of a Markdown table.
+table() {
+  row "$@"
+  printf '|---%.0s' "$@"
+  echo '|'
+}
+
+machine() {
+  printf '%s cores (%s) with %s GiB of memory, %s' "$(nproc)" "$(sed -nE '/^model name/{s/^[^:]*: *//p;q}' /proc/cpuinfo)" \
+    "$(awk '/^MemTotal:/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" "$(sed -nE 's/^PRETTY_NAME="(.*)"$/\1/p' /etc/os-release)"
 }

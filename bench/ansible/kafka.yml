@@ -1,5 +1,5 @@
-# Kafka 4 as an experienced hand keeps it: one host after the other, each only while all replicas are in sync.
-# -e fresh=true for a new cluster or a new machine, which cannot be in sync yet.
+# Installs Kafka 4, and changes one host after the other, each only while all replicas are in sync.
+# With -e '{fresh: true}', for a new cluster or a new machine, it works on all hosts at once and checks nothing.
 # Every host has a broker. Those in the group 'controllers' have a controller, too.
 - hosts: all
   become: true
@@ -50,11 +50,13 @@
     - name: configuration
       ansible.builtin.template: {src: kraft.properties.j2, dest: "/etc/kafka/{{ item }}.properties", mode: "0644"}
       loop: "{{ services }}"
+      register: configuration
       notify: restart
 
     - name: units
       ansible.builtin.template: {src: kraft.service.j2, dest: "/etc/systemd/system/{{ item }}.service", mode: "0644"}
       loop: "{{ services }}"
+      register: units
       notify: restart
 
     - name: formatted data directories
@@ -75,11 +77,12 @@
   handlers:
     - name: restarted services
       ansible.builtin.systemd: {name: "{{ item }}", state: restarted, daemon_reload: true}
-      loop: "{{ services }}"
+      loop: "{{ services | select('in', (configuration.results + units.results) | selectattr('changed') | map(attribute='item') | list) }}"
       listen: restart
 
     - name: the broker answers
       ansible.builtin.wait_for: {host: "{{ ansible_host }}", port: 9092, sleep: 1, timeout: 120}
+      when: not fresh | default(false)
       listen: restart
 
     - name: all replicas are in sync again
@@ -90,4 +93,5 @@
       retries: 30
       delay: 2
       changed_when: false
+      when: not fresh | default(false)
       listen: restart
