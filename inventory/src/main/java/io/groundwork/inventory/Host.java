@@ -63,13 +63,19 @@ public record Host(
 
   /**
    * How to connect to a host by SSH. Settings of the host override those of the cluster, key by
-   * key.
+   * key. The user and the port are null unless the inventory sets them, because the configuration
+   * file of OpenSSH applies before their defaults.
    */
   public record Ssh(
-      @Setting(doc = "Login user.", value = "root") String user,
+      @Setting(
+              doc =
+                  "OpenSSH configuration file to read, such as ~/.ssh/config. The inventory's own values win.")
+          @Nullable String config,
+      @Setting(doc = "Login user. Default: root, or with config the user of ssh.")
+          @Nullable String user,
       @Setting(doc = "Address of sshd, if it differs from the host's address.")
           @Nullable String address,
-      @Setting(doc = "Port of sshd.", value = "22") int port,
+      @Setting(doc = "Port of sshd. Default: that of config, or 22.") @Nullable Integer port,
       @Setting(doc = "Private key file in OpenSSH or PEM format.") @Nullable String key,
       @Setting(doc = "Passphrase of the private key, from the environment or a file.")
           @Nullable Secret passphrase,
@@ -80,11 +86,19 @@ public record Host(
               doc = "strict: accept only keys in known_hosts; accept-new: also add unknown keys.",
               value = "strict")
           HostKeys hostKeys,
-      @Setting(doc = "Path of the known_hosts file.", value = "~/.ssh/known_hosts")
+      @Setting(doc = "Path of the known_hosts file.", value = Ssh.DEFAULT_KNOWN_HOSTS)
           String knownHosts,
       @Setting(doc = "Connection timeout in seconds.", value = "10", min = 1, max = 3600)
           int connectTimeout,
       @Setting(doc = "Jump host for the connections.") @Nullable Bastion bastion) {
+    public static final String DEFAULT_USER = "root";
+    public static final int DEFAULT_PORT = 22;
+    public static final String DEFAULT_KNOWN_HOSTS = "~/.ssh/known_hosts";
+
+    /** Returns the port without regard to {@link #config()}. */
+    public int portOrDefault() {
+      return port == null ? DEFAULT_PORT : port;
+    }
 
     /** How to handle a host key that is not in known_hosts; a changed one is always rejected. */
     public enum HostKeys {
@@ -95,10 +109,19 @@ public record Host(
     /** A jump host for the connections. */
     public record Bastion(
         @Setting(doc = "Name or address of the jump host.", required = true) String address,
-        @Setting(doc = "Port of sshd on the jump host.", value = "22") int port,
-        @Setting(doc = "Login user on the jump host.", value = "root") String user,
+        @Setting(doc = "Port of sshd on the jump host. Default: that of config, or 22.")
+            @Nullable Integer port,
+        @Setting(
+                doc = "Login user on the jump host. Default: root, or with config the user of ssh.")
+            @Nullable String user,
         @Setting(doc = "Private key file for the jump host.") @Nullable String key,
         @Setting(doc = "Passphrase of the private key.") @Nullable Secret passphrase,
-        @Setting(doc = "Login password on the jump host.") @Nullable Secret password) {}
+        @Setting(doc = "Login password on the jump host.") @Nullable Secret password) {
+
+      /** Returns the port without regard to {@link Ssh#config()}. */
+      public int portOrDefault() {
+        return port == null ? DEFAULT_PORT : port;
+      }
+    }
   }
 }

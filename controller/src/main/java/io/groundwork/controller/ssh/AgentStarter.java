@@ -43,7 +43,7 @@ final class AgentStarter {
     this.events = events;
     this.limit = limit;
     this.password = host.sudo().password();
-    this.rootAccess = RootAccess.root(host.ssh().user(), password != null);
+    this.rootAccess = RootAccess.root(connection.sshTarget().user(), password != null);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Host.Ssh;
 import io.groundwork.inventory.Host.Ssh.Bastion;
 import io.groundwork.inventory.Secret;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +33,8 @@ record SshTarget(
     return new SshTarget(
         host.name(),
         address,
-        ssh.port(),
-        ssh.user(),
+        ssh.portOrDefault(),
+        Objects.requireNonNullElse(ssh.user(), Ssh.DEFAULT_USER),
         ssh.key(),
         ssh.passphrase(),
         ssh.password(),
@@ -46,8 +47,8 @@ record SshTarget(
     return new SshTarget(
         host.name(),
         bastion.address(),
-        bastion.port(),
-        bastion.user(),
+        bastion.portOrDefault(),
+        Objects.requireNonNullElse(bastion.user(), Ssh.DEFAULT_USER),
         bastion.key(),
         bastion.passphrase(),
         bastion.password(),

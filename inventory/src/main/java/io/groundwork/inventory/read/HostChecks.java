@@ -77,9 +77,17 @@ final class HostChecks {
     var bastion = host.ssh().bastion();
     // Uses a StringBuilder, because the first string concatenation with + in a JVM takes
     // milliseconds, which would delay every run.
-    StringBuilder words = new StringBuilder(address).append(" port ").append(host.ssh().port());
+    StringBuilder words =
+        new StringBuilder(address).append(" port ").append(host.ssh().portOrDefault());
     if (bastion != null) {
-      words.append(" behind ").append(bastion.address()).append(':').append(bastion.port());
+      words
+          .append(" behind ")
+          .append(bastion.address())
+          .append(':')
+          .append(bastion.portOrDefault());
+    }
+    if (host.ssh().config() != null) {
+      words.append(" with ").append(host.ssh().config());
     }
     String endpoint = words.toString();
     String first = endpoints.putIfAbsent(endpoint, host.name());

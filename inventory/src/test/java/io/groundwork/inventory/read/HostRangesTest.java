@@ -99,7 +99,7 @@ class HostRangesTest {
             """);
 
     assertThat(inventory.hosts().get("k2").ssh().port()).isEqualTo(2222);
-    assertThat(inventory.hosts().get("k3").ssh().port()).isEqualTo(22);
+    assertThat(inventory.hosts().get("k3").ssh().portOrDefault()).isEqualTo(22);
     assertThat(kafka(inventory, "k2").heap()).hasToString("4g");
     assertThat(kafka(inventory, "k2").id()).isEqualTo(2);
     assertThat(kafka(inventory, "k3").heap()).hasToString("2g");

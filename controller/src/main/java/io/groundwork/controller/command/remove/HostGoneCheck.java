@@ -108,7 +108,7 @@ record HostGoneCheck(
   private Set<Integer> ports() {
     Set<Integer> ports = new TreeSet<>();
     if (host.ssh().address() == null) {
-      ports.add(host.ssh().port());
+      ports.add(host.ssh().portOrDefault());
     }
     for (Component component : context.runInputs().components().values()) {
       if (HostRemoval.clustered(context.runInputs()).contains(component.schema().name())
