@@ -1,0 +1,69 @@
+package io.groundwork.controller.docs;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A Markdown page of the documentation.
+ *
+ * @param name path from the root of the source tree
+ */
+public record Page(String name, String text) {
+  static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+  /** Reads the page at this path from the root of the source tree. */
+  public static Page read(String name) {
+    try {
+      return new Page(name, Files.readString(ROOT.resolve(name)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the page without its blocks of code. */
+  String prose() {
+    return text.replaceAll("(?ms)^ *```.*?^ *```", "");
+  }
+
+  /** Returns the part below a heading, up to the next heading of the second level. */
+  public Page section(String heading) {
+    String[] parts = text.split("(?m)^## " + Pattern.quote(heading) + "$", -1);
+    if (parts.length != 2) {
+      throw new AssertionError(name + " must have one heading '## " + heading + "'");
+    }
+    return new Page(name, parts[1].split("(?m)^## ", -1)[0]);
+  }
+
+  /** Returns the cells of all rows of the page's tables, including their heads. */
+  public List<List<String>> rows() {
+    return prose()
+        .lines()
+        .filter(line -> line.startsWith("| "))
+        .map(line -> List.of(line.substring(1).split("\\|", -1)))
+        .toList();
+  }
+
+  /** Returns what the first column of the page's tables has in backticks. */
+  public List<String> firstColumn() {
+    return rows().stream().flatMap(row -> code(row.get(0)).stream()).toList();
+  }
+
+  /** Returns what a text has in backticks. */
+  public static List<String> code(String text) {
+    return matches("`([^`]+)`", text);
+  }
+
+  /** Returns the first group of each match. */
+  public static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
