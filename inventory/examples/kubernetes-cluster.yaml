@@ -8,6 +8,8 @@ ssh:
 components:
   kubeadm:
     version: 1.36.4                     # exact version of kubelet, kubeadm and kubectl; the packages are held
+    # apt refuses this repository without its key: save its Release.key, and add key: "${file:kubernetes.asc}".
+    # For dnf and yum, the URL ends with /rpm/. See the known problems in docs/kubernetes.md.
     repository: {url: "https://pkgs.k8s.io/core:/stable:/v1.36/deb/"}
     cluster:
       pod_network: 10.244.0.0/16        # both networks must not overlap with those of your machines

@@ -1,4 +1,4 @@
-/** The prerequisites of kubeadm, up to but not including kubeadm init and join. */
+/** Prepares machines for kubeadm, and creates a Kubernetes cluster if the inventory has one. */
 @NullMarked
 package io.groundwork.controller.component.kubeadm;
 
