@@ -76,8 +76,9 @@ public record User(String name, String group, String home, List<String> data) im
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    if (node.user(name) != null) {
-      AccountTools.run(node, List.of("usermod", "-g", group, name));
+    Account seen = node.user(name);
+    if (seen != null) {
+      AccountTools.run(node, regrouping(node, seen));
       return;
     }
     Integer uid = DataOwner.of(node, data);
@@ -89,6 +90,14 @@ public record User(String name, String group, String home, List<String> data) im
     }
     argv.add(name);
     AccountTools.run(node, argv);
+  }
+
+  /** Returns the command that changes the primary group. The user stays a member of the former. */
+  private List<String> regrouping(NodeView node, Account seen) throws IOException {
+    GroupAccount former = node.group(seen.gid());
+    return former == null
+        ? List.of("usermod", "-g", group, name)
+        : List.of("usermod", "-g", group, "-a", "-G", former.name(), name);
   }
 
   /**
