@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id from the inventory or from its disks
  * @param runningBroker what it was last started with; null if it never was
+ * @param process the configuration that it was last started with
  * @param listeners those of the whole cluster
  * @param networks its further listeners, for clients in other networks
  */
@@ -19,6 +20,7 @@ public record Broker(
     int id,
     KafkaSettings settings,
     @Nullable RunningBroker runningBroker,
+    RunningProcess process,
     KafkaListeners listeners,
     List<NetworkListener> networks) {
 
@@ -76,11 +78,17 @@ public record Broker(
    * the connection is encrypted.
    */
   String endpoint() {
-    return (listeners.isReachedEncrypted() ? "SSL://" : "") + address();
+    return listeners.scheme() + addresses().get(0);
   }
 
-  private String address() {
-    return IpAddresses.endpoint(host.address(), port());
+  /** Returns the addresses at which it answers during a run, the inventory's first. */
+  List<ServiceAddress> addresses() {
+    return process.addresses(listeners.brokerName(), new ServiceAddress(host.address(), port()));
+  }
+
+  /** Returns the same addresses for a client, separated by commas. */
+  String servers() {
+    return listeners.servers(addresses());
   }
 
   /** Returns the service to diagnose when a gate stays closed. */
@@ -88,8 +96,8 @@ public record Broker(
     return new Gate.Suspect(name(), UNIT, port(), settings.logDirs().get(0));
   }
 
-  /** Returns the same address in the form in which the broker registers it. */
-  String listener() {
-    return listeners.brokerName() + "://" + address();
+  /** Returns its addresses in the form in which the broker registers them. */
+  List<String> registrations() {
+    return addresses().stream().map(address -> listeners.brokerName() + "://" + address).toList();
   }
 }

@@ -5,7 +5,10 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import java.util.List;
 
-/** Passes when the broker is registered under its own id, with the endpoint from the inventory. */
+/**
+ * Passes when the broker is registered under its own id, with the endpoint from the inventory, or
+ * with the one that it still runs with.
+ */
 record BrokerRegistered(Brokers brokers, Broker broker) implements KafkaGate {
 
   @Override
@@ -38,14 +41,18 @@ record BrokerRegistered(Brokers brokers, Broker broker) implements KafkaGate {
     if (endpoints == null) {
       return new Verdict.NotYet("broker " + broker.id() + " not registered");
     }
-    return endpoints.contains(broker.listener())
-        ? new Verdict.Pass("id " + broker.id() + " at " + broker.listener())
-        : new Verdict.NotYet(
-            "broker "
-                + broker.id()
-                + " is registered at "
-                + String.join(", ", endpoints)
-                + ", not at "
-                + broker.listener());
+    return broker.registrations().stream()
+        .filter(endpoints::contains)
+        .findFirst()
+        .<Verdict>map(at -> new Verdict.Pass("id " + broker.id() + " at " + at))
+        .orElseGet(
+            () ->
+                new Verdict.NotYet(
+                    "broker "
+                        + broker.id()
+                        + " is registered at "
+                        + String.join(", ", endpoints)
+                        + ", not at "
+                        + broker.registrations().get(0)));
   }
 }

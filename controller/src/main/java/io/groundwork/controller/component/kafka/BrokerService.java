@@ -103,12 +103,7 @@ record BrokerService(
           "kafka/server.properties", ServerProperties.of(brokers, broker, protocol));
     }
     String controllers =
-        Controllers.bootstrapServers(
-            planContext.inventory(),
-            broker.listeners(),
-            planContext.facts(broker.host()),
-            Broker.UNIT,
-            PROPERTIES);
+        Controllers.bootstrapServers(planContext.inventory(), broker.listeners(), broker.process());
     return Templates.render(
         "kafka/kraft.properties",
         new KraftProperties(

@@ -98,6 +98,7 @@ record Brokers(
               id,
               Broker.settings(host),
               RunningBroker.of(planContext.facts(host)),
+              RunningProcess.ofBroker(planContext.facts(host)),
               listeners,
               NetworkListener.of(host, planContext.facts(host))));
     }
@@ -148,7 +149,7 @@ record Brokers(
 
   /** Returns the addresses of the reachable brokers, separated by commas. */
   String servers() {
-    return String.join(",", reachable().stream().map(Broker::endpoint).toList());
+    return String.join(",", reachable().stream().map(Broker::servers).toList());
   }
 
   /**
@@ -205,7 +206,7 @@ record Brokers(
   /** Returns the client endpoint of each broker, by id. */
   Map<String, String> endpoints() {
     Map<String, String> endpoints = new TreeMap<>();
-    all.forEach(broker -> endpoints.put(String.valueOf(broker.id()), broker.endpoint()));
+    all.forEach(broker -> endpoints.put(String.valueOf(broker.id()), broker.servers()));
     return endpoints;
   }
 

@@ -3,8 +3,8 @@ package io.groundwork.controller.component.kafka;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.KafkaQuery.BrokerSet;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -143,9 +143,9 @@ record BrokersCanStop(Brokers brokers, Set<Integer> stopping) implements KafkaGa
       if (stopping.contains(broker.id()) || !state.isRegistered(broker.id())) {
         continue;
       }
-      NodeQuery query =
-          new NodeQuery.Connect(broker.host().address(), broker.port(), CONNECT_MILLIS);
-      if (nodeQueries.ask(brokers.queryHost(), query) instanceof Answer.Failure failure) {
+      if (ServiceAddress.connect(
+              broker.addresses(), brokers.queryHost(), CONNECT_MILLIS, nodeQueries)
+          instanceof Answer.Failure failure) {
         return "broker " + broker.id() + " on " + broker.name() + ": " + failure.reason();
       }
     }

@@ -28,13 +28,8 @@ public final class ControllerProperties {
 
   private ControllerProperties() {}
 
-  /**
-   * Returns the lines of a controller.
-   *
-   * @param file the path of its controller.properties
-   */
-  public static Map<String, String> lines(
-      PlanContext planContext, Controller controller, String file) {
+  /** Returns the lines of a controller. */
+  public static Map<String, String> lines(PlanContext planContext, Controller controller) {
     Map<String, String> brokers =
         Controllers.kafka(planContext.inventory(), controller.host()).properties();
     TopicDefaults topics =
@@ -53,11 +48,7 @@ public final class ControllerProperties {
     lines.put(
         Controllers.BOOTSTRAP,
         Controllers.bootstrapServers(
-            planContext.inventory(),
-            controller.listeners(),
-            planContext.facts(controller.host()),
-            Controllers.UNIT,
-            file));
+            planContext.inventory(), controller.listeners(), controller.process()));
     return lines;
   }
 }

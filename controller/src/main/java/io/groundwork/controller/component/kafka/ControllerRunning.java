@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
 import java.time.Duration;
@@ -40,9 +40,8 @@ record ControllerRunning(Brokers brokers, Broker broker, Controllers controllers
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     for (Controller controller : controllers.reachable()) {
-      NodeQuery query =
-          new NodeQuery.Connect(controller.host().address(), controller.port(), MILLIS);
-      if (nodeQueries.ask(controller.name(), query) instanceof Answer.Text) {
+      if (ServiceAddress.connect(controller.addresses(), controller.name(), MILLIS, nodeQueries)
+          instanceof Answer.Text) {
         return new Verdict.Pass("controller " + controller.id() + " on " + controller.name());
       }
     }

@@ -1,11 +1,10 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -38,10 +37,15 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
    * One controller.
    *
    * @param id from the inventory or from its disk
+   * @param process the configuration that it was last started with
    * @param listeners those of the whole cluster
    */
   public record Controller(
-      Host host, int id, KafkaControllerSettings settings, KafkaListeners listeners) {
+      Host host,
+      int id,
+      KafkaControllerSettings settings,
+      RunningProcess process,
+      KafkaListeners listeners) {
 
     public String name() {
       return host.name();
@@ -57,7 +61,13 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
      * SSL://} if the connection is encrypted.
      */
     public String endpoint() {
-      return (listeners.isReachedEncrypted() ? "SSL://" : "") + address();
+      return listeners.scheme() + address();
+    }
+
+    /** Returns the addresses at which it answers during a run, the inventory's first. */
+    public List<ServiceAddress> addresses() {
+      return process.addresses(
+          listeners.reachedControllerName(), new ServiceAddress(host.address(), port()));
     }
 
     /** Returns the same address as host:port. */
@@ -91,7 +101,13 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
       if (planContext.isUnreachable(host)) {
         unreachable.add(host.name());
       }
-      all.add(new Controller(host, id, settings(host), listeners));
+      all.add(
+          new Controller(
+              host,
+              id,
+              settings(host),
+              RunningProcess.ofController(planContext.facts(host)),
+              listeners));
     }
     all.sort(Comparator.comparingInt(Controller::id));
     return all.size() == unreachable.size()
@@ -172,24 +188,13 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
    * be complete, so a process keeps the list that it was started with as long as two of its
    * addresses, or the only one, still belong to controllers. Otherwise every change of the
    * controllers would restart all brokers.
-   *
-   * @param facts of the process's host
-   * @param unit its unit
-   * @param file its configuration file
    */
   public static String bootstrapServers(
-      Inventory inventory, KafkaListeners listeners, Facts facts, String unit, String file) {
+      Inventory inventory, KafkaListeners listeners, RunningProcess process) {
     List<String> present = addresses(inventory, listeners);
-    FileFact started = facts.files().get(bootstrapEvidence(unit, file));
-    String line = started == null ? "" : started.content().strip();
-    String kept = line.startsWith(BOOTSTRAP + "=") ? line.substring(BOOTSTRAP.length() + 1) : "";
-    long valid = List.of(kept.split(",", -1)).stream().filter(present::contains).count();
-    return valid >= Math.min(2, present.size()) ? kept : String.join(",", present);
-  }
-
-  /** Returns the evidence that {@link #bootstrapServers} needs. */
-  public static String bootstrapEvidence(String unit, String file) {
-    return ServiceStartRecord.copyPath(unit, file) + "#" + BOOTSTRAP;
+    List<String> kept = process.controllers();
+    long valid = kept.stream().filter(present::contains).count();
+    return String.join(",", valid >= Math.min(2, present.size()) ? kept : present);
   }
 
   /** Returns the controllers whose hosts can be reached. */
@@ -199,7 +204,8 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
 
   /** Returns the addresses of the reachable controllers, separated by commas. */
   public String servers() {
-    return String.join(",", reachable().stream().map(Controller::endpoint).toList());
+    return String.join(
+        ",", reachable().stream().map(c -> c.listeners().servers(c.addresses())).toList());
   }
 
   public Controller controllerOn(String host) {

@@ -77,11 +77,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .evidence(BrokerId.paths(host))
             .evidence(RunningBroker.evidence())
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
-            .evidence(TopicDefaults.evidence())
-            .evidence(
-                List.of(
-                    Controllers.bootstrapEvidence(Broker.UNIT, BrokerService.PROPERTIES),
-                    KafkaListeners.evidence(Broker.UNIT, BrokerService.PROPERTIES)));
+            .evidence(RunningProcess.evidence(Broker.UNIT, BrokerService.PROPERTIES));
     return host.name().equals(Brokers.queryHost(inventory.with(Broker.NAME)))
         ? requirements.probe()
         : requirements;

@@ -1,10 +1,9 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.InvalidInputException;
@@ -46,8 +45,6 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
           ENCRYPTED_CONTROLLER,
           "SSL");
 
-  private static final String KEY = "listeners";
-
   /** Returns the listeners of a cluster, as its inventory and its running members say. */
   public static KafkaListeners of(PlanContext planContext) {
     EncryptionStage wanted = SecuritySettings.wanted(planContext.inventory());
@@ -55,10 +52,10 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
       if (host.has(Broker.NAME)) {
-        add(facts, evidence(Broker.UNIT, BrokerService.PROPERTIES), members);
+        add(RunningProcess.ofBroker(facts), members);
       }
       if (host.has(Controllers.NAME)) {
-        add(facts, evidence(Controllers.UNIT, Controllers.PROPERTIES), members);
+        add(RunningProcess.ofController(facts), members);
       }
     }
     boolean isEncrypted = members.stream().anyMatch(EncryptionStage::isEncrypted);
@@ -71,19 +68,18 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
     return new KafkaListeners(EncryptionStage.present(members, wanted), wanted);
   }
 
-  private static void add(Facts facts, String evidence, Collection<EncryptionStage> members) {
-    FileFact file = facts.files().get(evidence);
-    EncryptionStage stage = file == null ? null : stage(file.content().strip());
+  private static void add(RunningProcess process, Collection<EncryptionStage> members) {
+    EncryptionStage stage = stage(process);
     if (stage != null) {
       members.add(stage);
     }
   }
 
-  /** Returns the stage that a process was started in; null if the line has no known listener. */
-  private static @Nullable EncryptionStage stage(String line) {
+  /** Returns the stage that a process was started in; null if it has no known listener. */
+  private static @Nullable EncryptionStage stage(RunningProcess process) {
     List<String> protocols = new ArrayList<>();
-    for (String listener : line.substring(line.indexOf('=') + 1).split(",", -1)) {
-      String protocol = PROTOCOLS.get(listener.replaceFirst("://.*", "").strip());
+    for (String listener : process.listeners().keySet()) {
+      String protocol = PROTOCOLS.get(listener);
       if (protocol != null) {
         protocols.add(protocol);
       }
@@ -101,11 +97,6 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
     return isPlainFirst ? EncryptionStage.OFFERED : EncryptionStage.PREFERRED;
   }
 
-  /** Returns the evidence from which the stage of a process is read. */
-  public static String evidence(String unit, String file) {
-    return ServiceStartRecord.copyPath(unit, file) + "#" + KEY + "=";
-  }
-
   /** Returns the intermediate steps that a running cluster must take, one after the other. */
   public List<KafkaListeners> steps() {
     return EncryptionStage.steps(present, wanted, KafkaListeners::new);
@@ -119,6 +110,21 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
   /** Checks whether Groundwork reaches the members over encrypted connections. */
   boolean isReachedEncrypted() {
     return present.isPreferred();
+  }
+
+  /** Returns what precedes an address at which Groundwork reaches a member. */
+  public String scheme() {
+    return isReachedEncrypted() ? "SSL://" : "";
+  }
+
+  /** Returns these addresses for a client, separated by commas. */
+  String servers(List<ServiceAddress> addresses) {
+    return String.join(",", addresses.stream().map(address -> scheme() + address).toList());
+  }
+
+  /** Returns the name of the listener at which Groundwork reaches a controller. */
+  public String reachedControllerName() {
+    return isReachedEncrypted() ? ENCRYPTED_CONTROLLER : CONTROLLER;
   }
 
   /** Returns the name of the listener at which Groundwork reaches a broker. */

@@ -55,7 +55,14 @@ record KafkaMemberRecovery(Host host, Brokers others) implements MemberRecovery 
       if (id != null) {
         RunningBroker runningBroker = RunningBroker.of(rest.facts(other));
         others.add(
-            new Broker(other, id, Broker.settings(other), runningBroker, listeners, List.of()));
+            new Broker(
+                other,
+                id,
+                Broker.settings(other),
+                runningBroker,
+                RunningProcess.ofBroker(rest.facts(other)),
+                listeners,
+                List.of()));
       }
     }
     others.sort(Comparator.comparingInt(Broker::id));

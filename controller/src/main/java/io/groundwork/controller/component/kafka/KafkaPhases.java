@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
@@ -10,6 +9,7 @@ import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.TarballService;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
@@ -148,7 +148,7 @@ final class KafkaPhases {
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       Map<String, String> endpoints = new TreeMap<>();
-      brokers.reachable().forEach(b -> endpoints.put(String.valueOf(b.id()), b.endpoint()));
+      brokers.reachable().forEach(b -> endpoints.put(String.valueOf(b.id()), b.servers()));
       return Verdict.ofText(
           nodeQueries.ask(
               brokers.queryHost(),
@@ -191,16 +191,17 @@ final class KafkaPhases {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      NodeQuery query = new NodeQuery.Connect(broker.host().address(), broker.port(), MILLIS);
       List<String> peers = peers();
+      String address = "";
       for (String peer : peers) {
-        Answer answer = nodeQueries.ask(peer, query);
-        if (!(answer instanceof Answer.Text)) {
+        Answer answer = ServiceAddress.connect(broker.addresses(), peer, MILLIS, nodeQueries);
+        if (!(answer instanceof Answer.Text accepted)) {
           String why = Verdict.closed(answer).why();
           return new Verdict.NotYet(broker.endpoint() + " from " + peer + ": " + why);
         }
+        address = broker.listeners().scheme() + accepted.text();
       }
-      return new Verdict.Pass(broker.endpoint() + " from " + String.join(", ", peers));
+      return new Verdict.Pass(address + " from " + String.join(", ", peers));
     }
 
     /** Returns the machines of the other brokers, or its own if it is the only one. */

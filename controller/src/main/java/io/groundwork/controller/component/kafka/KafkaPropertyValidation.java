@@ -16,12 +16,14 @@ final class KafkaPropertyValidation {
   private static final String CONTROLLERS =
       "it is derived from the hosts with the role kafka-controller";
 
+  private static final String LISTENERS =
+      "it is derived from the host's address and kafka.port; for other networks or advertised names, set kafka.listeners";
   private static final Map<String, String> OURS =
       Map.ofEntries(
           Map.entry("broker.id", "set hosts.NAME.kafka.id"),
           Map.entry("node.id", "set hosts.NAME.kafka.id"),
-          Map.entry("listeners", "it is derived from the host's address and kafka.port"),
-          Map.entry("advertised.listeners", "it is derived from the host's address and kafka.port"),
+          Map.entry("listeners", LISTENERS),
+          Map.entry("advertised.listeners", LISTENERS),
           Map.entry("log.dirs", "set kafka.log_dirs"),
           Map.entry("log.dir", "set kafka.log_dirs"),
           Map.entry("zookeeper.connect", "it is derived from the zookeeper hosts and kafka.chroot"),

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
@@ -64,7 +65,14 @@ public final class PartitionMoveSteps {
                 left ->
                     new PartitionMoveSteps(
                         left,
-                        new Broker(gone, id, settings, null, KafkaListeners.PLAIN, List.of())));
+                        new Broker(
+                            gone,
+                            id,
+                            settings,
+                            null,
+                            RunningProcess.ofBroker(Facts.NONE),
+                            KafkaListeners.PLAIN,
+                            List.of())));
   }
 
   public static final String UNIT = Broker.UNIT;

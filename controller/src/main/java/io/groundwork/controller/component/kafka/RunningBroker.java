@@ -55,7 +55,7 @@ record RunningBroker(
     if (protocol == null || (minimum != null && !isMinimum(minimum))) {
       return null;
     }
-    boolean serves = facts.listeners().stream().anyMatch(l -> l.unit().equals(Broker.UNIT));
+    boolean serves = RunningProcess.ofBroker(facts).isListening();
     return new RunningBroker(
         version,
         ServiceStartRecord.majorMinor(protocol),

@@ -1,17 +1,13 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.StartedProperties;
 import io.groundwork.inventory.Host;
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 
 /**
@@ -27,7 +23,7 @@ import java.util.TreeMap;
  * @param kept the lines that most brokers of an existing cluster have
  */
 record TopicDefaults(int brokers, boolean exists, Map<String, String> kept) {
-  private static final String FACTOR = "default.replication.factor";
+  static final String FACTOR = "default.replication.factor";
   private static final String OFFSETS = "offsets.topic.replication.factor";
   private static final int REPLICAS = 3;
 
@@ -40,8 +36,9 @@ record TopicDefaults(int brokers, boolean exists, Map<String, String> kept) {
     for (Host host : hosts.stream().sorted(Comparator.comparing(Host::name)).toList()) {
       Facts of = facts.getOrDefault(host.name(), Facts.NONE);
       exists |= BrokerId.hasRun(host, of) || ServiceStartRecord.of(of, Broker.UNIT) != null;
-      if (of.files().containsKey(started(FACTOR))) {
-        seen.merge(started(of), 1, Integer::sum);
+      StartedProperties properties = RunningProcess.ofBroker(of).properties();
+      if (properties.exists()) {
+        seen.merge(started(properties), 1, Integer::sum);
       }
     }
     Map<String, String> kept = Map.of();
@@ -55,38 +52,15 @@ record TopicDefaults(int brokers, boolean exists, Map<String, String> kept) {
     return new TopicDefaults(hosts.size(), exists || most > 0, kept);
   }
 
-  /** Returns the paths on a broker's host whose state is needed. */
-  static List<String> evidence() {
-    return List.of(started(FACTOR), started(MinInsyncReplicas.SETTING));
-  }
-
-  /**
-   * Returns the evidence path for a setting in the server.properties of the broker's last start.
-   */
-  private static String started(String setting) {
-    return ServiceStartRecord.copyPath(Broker.UNIT, BrokerService.PROPERTIES) + "#" + setting;
-  }
-
-  private static Map<String, String> started(Facts facts) {
+  private static Map<String, String> started(StartedProperties properties) {
     Map<String, String> lines = new TreeMap<>();
     for (String setting : List.of(FACTOR, MinInsyncReplicas.SETTING)) {
-      FileFact file = facts.files().get(started(setting));
-      String value = file == null ? "" : value(file.content(), setting);
-      if (value.matches("[1-9][0-9]{0,3}")) {
+      String value = properties.get(setting);
+      if (value != null && value.matches("[1-9][0-9]{0,3}")) {
         lines.put(setting, value);
       }
     }
     return lines;
-  }
-
-  private static String value(String text, String setting) {
-    Properties properties = new Properties();
-    try {
-      properties.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e); // cannot happen when reading a string
-    }
-    return properties.getProperty(setting, "").strip();
   }
 
   /**

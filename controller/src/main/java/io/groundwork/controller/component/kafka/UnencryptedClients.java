@@ -7,6 +7,7 @@ import io.groundwork.controller.component.AcceptedLimitations;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -38,7 +39,9 @@ final class UnencryptedClients {
             .collect(Collectors.toSet());
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       Condition condition = conditions.get(host.name());
-      int port = Broker.settings(host).port();
+      ServiceAddress started =
+          RunningProcess.ofBroker(planContext.facts(host)).listeners().get("PLAINTEXT");
+      int port = started == null ? Broker.settings(host).port() : started.port();
       List<Client> clients =
           condition == null
               ? List.of()

@@ -3,9 +3,9 @@ package io.groundwork.controller.component.kafkacontroller;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.Controllers;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
@@ -71,9 +71,9 @@ interface ControllerGate extends Gate {
    * addition to its progress, because a process that has just ended may still count as caught up.
    */
   static String silence(Controller controller, NodeQueries nodeQueries) {
-    NodeQuery query =
-        new NodeQuery.Connect(controller.host().address(), controller.port(), CONNECT_MILLIS);
-    Answer answer = nodeQueries.ask(controller.name(), query);
+    Answer answer =
+        ServiceAddress.connect(
+            controller.addresses(), controller.name(), CONNECT_MILLIS, nodeQueries);
     return answer instanceof Answer.Text ? "" : Verdict.closed(answer).why();
   }
 

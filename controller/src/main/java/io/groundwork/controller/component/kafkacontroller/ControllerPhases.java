@@ -117,7 +117,7 @@ final class ControllerPhases {
             new KraftProperties(
                 "controller",
                 controller.id(),
-                ControllerProperties.lines(planContext, controller, PROPERTIES)));
+                ControllerProperties.lines(planContext, controller)));
     return new File(
         PROPERTIES,
         text,

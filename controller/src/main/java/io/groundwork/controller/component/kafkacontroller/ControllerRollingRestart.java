@@ -80,7 +80,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     List<Controller> empty =
         controllers.reachable().stream()
             .filter(controller -> isEmpty(controller, format))
-            .filter(controller -> !isListening(controller) && !awaitsDisk(controller))
+            .filter(controller -> !controller.process().isListening() && !awaitsDisk(controller))
             .toList();
     if (lacksMajority(empty, format) && !isActiveWithout(empty, nodeQueries)) {
       return List.of(metadataLost(empty));
@@ -102,11 +102,6 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   private boolean isEmpty(Controller controller, StorageFormat format) {
     return !StorageFormat.isFormatted(planContext, controller)
         && !format.isFirst(planContext, controller);
-  }
-
-  private boolean isListening(Controller controller) {
-    return planContext.facts(controller.host()).listeners().stream()
-        .anyMatch(listener -> listener.unit().equals(Controllers.UNIT));
   }
 
   /** Checks whether the run mounts a disk that may contain the missing data. */
@@ -135,7 +130,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
    * just lost its majority still answers for some seconds.
    */
   private boolean isActiveWithout(List<Controller> empty, NodeQueries nodeQueries) {
-    if (controllers.reachable().stream().noneMatch(this::isListening)) {
+    if (controllers.reachable().stream().noneMatch(c -> c.process().isListening())) {
       return false;
     }
     KafkaQuery.Quorum query = new KafkaQuery.Quorum(controllers.servers(), ControllerGate.MILLIS);

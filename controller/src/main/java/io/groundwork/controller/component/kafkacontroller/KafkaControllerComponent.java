@@ -18,10 +18,12 @@ import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.UnitSandbox;
 import io.groundwork.controller.component.kafka.Broker;
 import io.groundwork.controller.component.kafka.Controllers;
+import io.groundwork.controller.component.kafka.Controllers.Controller;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.component.kafka.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.KafkaListeners;
 import io.groundwork.controller.component.kafka.KafkaSettings;
+import io.groundwork.controller.component.kafka.RunningProcess;
 import io.groundwork.controller.component.kafka.StorageFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.report.InvalidInputException;
@@ -79,10 +81,7 @@ public final class KafkaControllerComponent implements ClusteredComponent {
             .evidence(StorageFormat.evidence(host))
             .evidence(List.of(ServiceStartRecord.path(Controllers.UNIT)))
             .evidence(UnitSandbox.evidence(Controllers.UNIT, data))
-            .evidence(
-                List.of(
-                    Controllers.bootstrapEvidence(Controllers.UNIT, Controllers.PROPERTIES),
-                    KafkaListeners.evidence(Controllers.UNIT, Controllers.PROPERTIES)));
+            .evidence(RunningProcess.evidence(Controllers.UNIT, Controllers.PROPERTIES));
     HostRequirements withProbe =
         host.name().equals(Controllers.queryHost(inventory.with(Controllers.NAME)))
             ? requirements.probe()
@@ -191,7 +190,13 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return Controllers.of(planContext)
-        .map(controllers -> List.of("Kafka controllers  " + controllers.servers()))
+        .map(
+            controllers ->
+                List.of(
+                    "Kafka controllers  "
+                        + String.join(
+                            ",",
+                            controllers.reachable().stream().map(Controller::endpoint).toList())))
         .orElse(List.of());
   }
 }

@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.kafkacontroller;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.Broker;
 import io.groundwork.controller.component.kafka.Controllers;
@@ -50,16 +50,17 @@ record PortAnswersFromPeers(PlanContext planContext, Controller controller) impl
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    NodeQuery query = new NodeQuery.Connect(controller.host().address(), controller.port(), MILLIS);
     List<String> peers = peers();
+    String address = "";
     for (String peer : peers) {
-      Answer answer = nodeQueries.ask(peer, query);
-      if (!(answer instanceof Answer.Text)) {
+      Answer answer = ServiceAddress.connect(controller.addresses(), peer, MILLIS, nodeQueries);
+      if (!(answer instanceof Answer.Text accepted)) {
         return new Verdict.NotYet(
             controller.endpoint() + " from " + peer + ": " + Verdict.closed(answer).why());
       }
+      address = controller.listeners().scheme() + accepted.text();
     }
-    return new Verdict.Pass(controller.endpoint() + " from " + String.join(", ", peers));
+    return new Verdict.Pass(address + " from " + String.join(", ", peers));
   }
 
   /** Returns the other hosts of the cluster, or its own if it is the only one. */

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.inventory.Host;
+import java.util.List;
 
 /**
  * A member of the ensemble.
@@ -53,14 +54,19 @@ public record Member(Host host, int id, ZooKeeperSettings settings, ZooKeeperLis
     return new Gate.Suspect(name(), ZooKeeper.UNIT, listeners.port(host), settings.dataDir());
   }
 
-  /** Returns the query for the member's state; all gates send the same one. */
-  NodeQuery srvr() {
-    return srvrAt(host.address());
+  /** Returns the queries for the member's state, one for each port at which it may answer. */
+  List<NodeQuery.Srvr> srvr() {
+    return listeners.ports(host).stream()
+        .map(
+            port ->
+                new NodeQuery.Srvr(
+                    host.address(), port, listeners.isReachedEncrypted(), SRVR_MILLIS))
+        .toList();
   }
 
   /**
-   * Returns the same query for a member of which only the address is known. All members have the
-   * same client port.
+   * Returns the query for a member of which only the address is known. All members have the same
+   * client port.
    *
    * @param address in the format of zoo.cfg, an IPv6 address in brackets
    */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.NodeQueries;
+import java.util.List;
 
 /**
  * A member's answer to the srvr command.
@@ -14,7 +15,10 @@ public record SrvrReply(String mode, String zxid, String why) {
 
   /** Queries a member from its own machine. */
   static SrvrReply of(Member member, NodeQueries nodeQueries) {
-    return of(nodeQueries.ask(member.name(), member.srvr()));
+    List<Answer> answers =
+        member.srvr().stream().map(query -> nodeQueries.ask(member.name(), query)).toList();
+    return of(
+        answers.stream().filter(Answer.Text.class::isInstance).findFirst().orElse(answers.get(0)));
   }
 
   /** Parses an answer to {@link io.groundwork.agent.query.NodeQuery.Srvr}. */

@@ -59,6 +59,7 @@ public final class ZooKeeperComponent implements ClusteredComponent {
         .ports(ports(inventory, host))
         .evidence(ServerLists.evidence())
         .evidence(ZooKeeperListeners.evidence())
+        .evidence(RunningMember.evidence())
         .evidence(List.of("/opt/zookeeper", MyId.path(host)))
         .evidence(data)
         .evidence(MemberData.evidence(host))

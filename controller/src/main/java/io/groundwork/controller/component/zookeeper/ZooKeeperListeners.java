@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +32,12 @@ import org.jspecify.annotations.Nullable;
  * @param present the stage of the running members, which decides how they can be reached
  * @param wanted the stage to configure; it is the present one or follows it, except in a plan that
  *     needs several steps
+ * @param runningPorts the client ports of running members in the present stage, by host name
  */
-public record ZooKeeperListeners(EncryptionStage present, EncryptionStage wanted) {
+public record ZooKeeperListeners(
+    EncryptionStage present, EncryptionStage wanted, Map<String, Integer> runningPorts) {
   static final ZooKeeperListeners PLAIN =
-      new ZooKeeperListeners(EncryptionStage.OFF, EncryptionStage.OFF);
+      new ZooKeeperListeners(EncryptionStage.OFF, EncryptionStage.OFF, Map.of());
 
   private static final EnsembleIdentity IDENTITY = new EnsembleIdentity(ZooKeeper.NAME);
 
@@ -66,7 +70,19 @@ public record ZooKeeperListeners(EncryptionStage present, EncryptionStage wanted
               + " connections",
           "Add it again. To switch encryption off, set components.security.encryption to none.");
     }
-    return new ZooKeeperListeners(EncryptionStage.present(members, wanted), wanted);
+    EncryptionStage present = EncryptionStage.present(members, wanted);
+    return new ZooKeeperListeners(present, wanted, runningPorts(planContext, present));
+  }
+
+  private static Map<String, Integer> runningPorts(PlanContext planContext, EncryptionStage stage) {
+    Map<String, Integer> ports = new TreeMap<>();
+    for (Host host : planContext.hostsWith(ZooKeeper.NAME)) {
+      Integer port = RunningMember.of(planContext.facts(host)).clientPort(stage.isPreferred());
+      if (port != null) {
+        ports.put(host.name(), port);
+      }
+    }
+    return ports;
   }
 
   /** Returns the paths on each member's host whose state is needed. */
@@ -100,7 +116,10 @@ public record ZooKeeperListeners(EncryptionStage present, EncryptionStage wanted
 
   /** Returns the intermediate steps that a running ensemble must take, one after the other. */
   List<ZooKeeperListeners> steps() {
-    return EncryptionStage.steps(present, wanted, ZooKeeperListeners::new);
+    return EncryptionStage.steps(
+        present,
+        wanted,
+        (from, to) -> new ZooKeeperListeners(from, to, from == present ? runningPorts : Map.of()));
   }
 
   /** Describes the step for display. */
@@ -118,10 +137,21 @@ public record ZooKeeperListeners(EncryptionStage present, EncryptionStage wanted
     return port(host, isReachedEncrypted());
   }
 
-  /** Returns a member's address for queries, before and after the change. */
+  /**
+   * Returns the wanted port, and the one that the member has until it restarts, if that differs.
+   */
+  List<Integer> ports(Host host) {
+    return Stream.of(port(host), runningPorts.getOrDefault(host.name(), port(host)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns a member's addresses for queries, before and after the change, separated by commas. */
   public String endpoint(Host host) {
-    return (isReachedEncrypted() ? EnsembleIdentity.ENCRYPTED : "")
-        + endpoint(host, isReachedEncrypted());
+    String scheme = isReachedEncrypted() ? EnsembleIdentity.ENCRYPTED : "";
+    return ports(host).stream()
+        .map(port -> scheme + IpAddresses.endpoint(host.address(), port))
+        .collect(Collectors.joining(","));
   }
 
   /** Returns a member's address for clients of one kind, as host:port. */
