@@ -127,6 +127,19 @@ final class QueryDispatcher {
           deadline);
       return new Answer.Text("broker " + unregister.id() + " is not registered");
     }
+    if (query instanceof KafkaQuery.Settings) {
+      KafkaQuery.Settings settings = (KafkaQuery.Settings) query;
+      Admin admin =
+          settings.isController()
+              ? admins.ofControllers(settings.servers())
+              : admins.ofBrokers(settings.servers());
+      return new ProcessReports(admin, deadline).settings(settings.nodes());
+    }
+    if (query instanceof KafkaQuery.OfflineDirectories) {
+      KafkaQuery.OfflineDirectories offline = (KafkaQuery.OfflineDirectories) query;
+      return new ProcessReports(admins.ofBrokers(offline.servers()), deadline)
+          .offlineDirectories(offline.brokers());
+    }
     if (query instanceof KafkaQuery.ClusterSettings) {
       Admin admin = admins.ofBrokers(((KafkaQuery.ClusterSettings) query).brokers());
       return new ClusterSettings(admin, deadline).read();

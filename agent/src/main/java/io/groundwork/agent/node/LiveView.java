@@ -7,6 +7,7 @@ import io.groundwork.agent.node.NodeView.GroupAccount;
 import io.groundwork.agent.node.NodeView.PackageState;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.node.NodeView.RemovalPreview;
+import io.groundwork.agent.node.NodeView.TreeFile;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
@@ -195,6 +196,11 @@ public class LiveView implements NodeView {
   @Override
   public String fingerprint(String directory) throws IOException {
     return TreeFingerprint.of(at(directory));
+  }
+
+  @Override
+  public List<TreeFile> files(String directory) throws IOException {
+    return TreeFiles.of(at(directory));
   }
 
   @Override

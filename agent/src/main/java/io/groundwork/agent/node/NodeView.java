@@ -35,9 +35,12 @@ public interface NodeView {
 
   /**
    * Returns a short text that changes when any name, type, mode, owner, size or modification time
-   * in the tree changes.
+   * in the tree changes, except in {@link TreeFile#LOGS}.
    */
   String fingerprint(String directory) throws IOException;
+
+  /** Returns everything in a tree except directories, without following links. */
+  List<TreeFile> files(String directory) throws IOException;
 
   /** Returns the space on the file system of the path, or of its nearest existing parent. */
   FileSystemSpace space(String path) throws IOException;
@@ -95,6 +98,23 @@ public interface NodeView {
 
   /** Returns the block device at a path, following links; null if nothing is there. */
   @Nullable BlockDevice blockDevice(String path) throws IOException;
+
+  /**
+   * A file in a tree.
+   *
+   * @param name its path below the tree
+   * @param changedMillis when it was last written, moved or given other attributes; unlike its
+   *     modification time, this is not kept by a copy
+   */
+  record TreeFile(String name, long size, long mtimeMillis, long changedMillis) {
+    /** The directory that Apache's scripts create at the top of their installation. */
+    public static final String LOGS = "logs";
+
+    /** Returns whether the file is in {@link #LOGS}. */
+    public boolean isLog() {
+      return name.startsWith(LOGS + "/");
+    }
+  }
 
   /** A user in the account database of the node. */
   record Account(String name, int uid, int gid) {}

@@ -20,20 +20,23 @@ final class TreeFingerprint {
 
   static String of(Path directory) throws IOException {
     TreeFingerprint print = new TreeFingerprint();
-    print.walk(directory, 0);
+    print.walk(directory, 0, directory.resolve(NodeView.TreeFile.LOGS));
     return print.entries + " " + print.bytes + " " + Long.toHexString(print.sum);
   }
 
-  private void walk(Path directory, long above) throws IOException {
+  private void walk(Path directory, long above, Path ignored) throws IOException {
     try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
       for (Path child : children) {
+        if (child.equals(ignored)) {
+          continue;
+        }
         Map<String, Object> attributes = Attributes.read(child);
         boolean isDirectory = Attributes.isDirectory(attributes);
         long size = isDirectory ? 0 : Attributes.number(attributes, "size");
         long name = mixed(above, hash(String.valueOf(child.getFileName())));
         add(name, attributes, size);
         if (isDirectory) {
-          walk(child, name);
+          walk(child, name, ignored);
         }
       }
     }

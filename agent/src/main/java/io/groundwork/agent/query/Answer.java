@@ -3,6 +3,7 @@ package io.groundwork.agent.query;
 import io.groundwork.agent.query.KafkaQuery.BrokerSet;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The answer to a {@link NodeQuery}. */
 public sealed interface Answer {
@@ -55,6 +56,58 @@ public sealed interface Answer {
    */
   record Quorum(int leader, List<QuorumMember> voters, List<QuorumMember> observers)
       implements Answer {}
+
+  /**
+   * The values that Kafka processes report, without Kafka's defaults.
+   *
+   * @param failures why a process did not answer, by its id
+   */
+  record Settings(Map<Integer, List<Setting>> byNode, Map<Integer, String> failures)
+      implements Answer {}
+
+  /**
+   * A value of a Kafka property.
+   *
+   * @param value null if Kafka hides it
+   */
+  record Setting(String name, @Nullable String value, Source source) {
+    /** Where a value comes from. The first one takes precedence. */
+    public enum Source {
+      /** Stored in the cluster for this process. */
+      NODE,
+      /** Stored in the cluster for all processes. */
+      CLUSTER,
+      /** Given to the process at its start. */
+      START
+    }
+  }
+
+  /**
+   * The log directories that brokers no longer use, after an I/O error.
+   *
+   * @param failures why a broker did not answer, by its id
+   */
+  record OfflineDirectories(Map<Integer, List<String>> byBroker, Map<Integer, String> failures)
+      implements Answer {}
+
+  /** The file systems of directories. */
+  record Disks(List<Disk> disks) implements Answer {}
+
+  /**
+   * The file system of a directory, as df shows it.
+   *
+   * @param used bytes in use
+   * @param free bytes that users other than root can still write
+   * @param inodes their total number; 0 if the file system has no fixed number
+   */
+  record Disk(
+      String directory,
+      String mountPoint,
+      long used,
+      long free,
+      long inodes,
+      long freeInodes,
+      boolean isWritable) {}
 
   /**
    * The query failed.

@@ -97,6 +97,26 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
       implements KafkaQuery, NodeQuery.ReadOnly {}
 
   /**
+   * Reads the values that brokers or controllers have from their files and from the cluster.
+   * Answered with {@link Answer.Settings}.
+   *
+   * @param servers host:port of the brokers, or of the controllers
+   * @param nodes the ids of the processes to ask
+   */
+  record Settings(String servers, boolean isController, List<Integer> nodes, int timeoutMillis)
+      implements KafkaQuery {}
+
+  /**
+   * Reads the log directories that brokers have taken offline. Answered with {@link
+   * Answer.OfflineDirectories}.
+   *
+   * @param servers host:port of the brokers, separated by commas
+   * @param brokers the ids of the brokers to ask
+   */
+  record OfflineDirectories(String servers, List<Integer> brokers, int timeoutMillis)
+      implements KafkaQuery {}
+
+  /**
    * Changes settings of the whole cluster. Fails if min.insync.replicas of any topic would change
    * with the features. Answered with the proof as {@link Answer.Text}.
    *

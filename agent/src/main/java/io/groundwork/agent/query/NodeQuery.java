@@ -1,6 +1,7 @@
 package io.groundwork.agent.query;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A question of a gate to a live system. It is sent to a node and answered there, so that the
@@ -21,6 +22,9 @@ public sealed interface NodeQuery
         NodeQuery.Confirm,
         NodeQuery.MainProcess,
         NodeQuery.Names,
+        NodeQuery.Classes,
+        NodeQuery.DiskUsage,
+        NodeQuery.SysctlOverrides,
         NodeQuery.UnitWork,
         NodeQuery.Clock,
         NodeQuery.ExitCode,
@@ -150,6 +154,39 @@ public sealed interface NodeQuery
       directories = List.copyOf(directories);
     }
   }
+
+  /**
+   * Looks for Java classes. Answered with {@link Answer.Tree}: the jars that have a class, one per
+   * line, by its name; classes that no jar has are left out. Answered with {@link Answer.Text} if a
+   * directory of the class path does not exist yet.
+   *
+   * @param classPath jars, directories of classes, and directories of jars followed by a star
+   */
+  record Classes(List<String> classPath, List<String> classes, int timeoutMillis)
+      implements NodeQuery {
+    public Classes {
+      classPath = List.copyOf(classPath);
+      classes = List.copyOf(classes);
+    }
+  }
+
+  /**
+   * Measures the file systems of directories with df. Answered with {@link Answer.Disks}.
+   * Directories that do not exist are left out.
+   */
+  record DiskUsage(List<String> directories, int timeoutMillis) implements NodeQuery {
+    public DiskUsage {
+      directories = List.copyOf(directories);
+    }
+  }
+
+  /**
+   * Finds the files that give kernel settings another value after Groundwork's own files were read.
+   * Answered with {@link Answer.Tree}: {@code FILE sets VALUE} by the key.
+   *
+   * @param settings the wanted values by their keys
+   */
+  record SysctlOverrides(Map<String, String> settings, int timeoutMillis) implements NodeQuery {}
 
   /**
    * Returns the activity of the main process of a unit. Answered with {@link Answer.Tree}: {@code

@@ -135,7 +135,7 @@ public record Archive(
       if (seen == null || !seen.isDirectory()) {
         return Drift.of("record", "the directory does not exist", "");
       }
-      return node.fingerprint(path).equals(record.fingerprint())
+      return record.describes(node, path)
           ? Drift.of("present", "unchanged since it was unpacked", "")
           : Drift.of("present", "changed since it was unpacked", "kept as " + path + KEPT);
     }
@@ -146,7 +146,7 @@ public record Archive(
       ArchiveRecord record = ArchiveRecord.of(node, path);
       PathStatus seen = node.stat(path);
       if (record != null && seen != null && seen.isDirectory()) {
-        if (node.fingerprint(path).equals(record.fingerprint())) {
+        if (record.describes(node, path)) {
           TreeRemoval.removeTree(node, path);
         } else {
           TreeRemoval.moveAside(node, path, path + KEPT);

@@ -47,15 +47,24 @@ record ArchiveRecord(String source, String fingerprint) {
       throw new IOException(ResourceErrors.describeConflict(node, path, seen, "a directory"));
     }
     ArchiveRecord record = of(node, path);
+    Drift drift;
     if (record == null) {
-      return Drift.of("content", foreign, name);
+      drift = Drift.of("content", foreign, name);
+    } else if (!record.source().equals(source)) {
+      drift = Drift.of("content", record.source(), source);
+    } else {
+      drift =
+          new Drift.Collector()
+              .compare(aspect, node.fingerprint(path), record.fingerprint())
+              .drift();
     }
-    if (!record.source().equals(source)) {
-      return Drift.of("content", record.source(), source);
-    }
-    return new Drift.Collector()
-        .compare(aspect, node.fingerprint(path), record.fingerprint())
-        .drift();
+    return drift.isEmpty() ? drift : ForeignFiles.addTo(drift, node, path);
+  }
+
+  /** Returns whether the tree holds nothing but what was unpacked, not even logs. */
+  boolean describes(NodeView node, String path) throws IOException {
+    return node.fingerprint(path).equals(fingerprint)
+        && node.files(path).stream().noneMatch(NodeView.TreeFile::isLog);
   }
 
   void write(Node node, String path) throws IOException {
@@ -64,7 +73,7 @@ record ArchiveRecord(String source, String fingerprint) {
       node.makeDirectory(HOME, 0, 0, 0700);
     }
     ParentDirectories.make(node, file(path));
-    String text = source + "\n" + fingerprint + "\n";
+    String text = source + "\n" + fingerprint + "\n" + ForeignFiles.list(node, path);
     node.write(file(path), text.getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
   }
 

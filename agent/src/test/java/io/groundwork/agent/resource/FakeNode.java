@@ -12,6 +12,7 @@ import io.groundwork.agent.node.NodeView.InstalledPackage;
 import io.groundwork.agent.node.NodeView.PackageState;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.node.NodeView.RemovalPreview;
+import io.groundwork.agent.node.NodeView.TreeFile;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
@@ -84,6 +85,14 @@ final class FakeNode extends GoldenCaseState implements Node {
   @Override
   public String fingerprint(String directory) {
     return fact("fingerprint " + directory);
+  }
+
+  @Override
+  public List<TreeFile> files(String directory) {
+    return files.keySet().stream()
+        .filter(path -> path.startsWith(directory + "/") && !stat(path).isDirectory())
+        .map(path -> new TreeFile(path.substring(directory.length() + 1), stat(path).size(), 0, 0))
+        .toList();
   }
 
   @Override

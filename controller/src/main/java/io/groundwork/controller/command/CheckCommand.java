@@ -2,6 +2,8 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.GatherConditions;
+import io.groundwork.controller.engine.LiveCheckRunner;
+import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
@@ -47,6 +49,8 @@ public final class CheckCommand extends HostCommand {
             reachable, hosts -> new Checked(hosts, nodePreflight.gatherConditions(hosts)));
     fit &= preflight.checkConditions(checked.hosts(), checked.conditions());
     if (fit) {
+      new LiveCheckRunner(context)
+          .reportKernelSettings(PhaseList.of(context, checked.hosts()), checked.hosts());
       checked.hosts().facts().keySet().forEach(context.hostOutcomes()::markComplete);
     }
   }

@@ -6,6 +6,7 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.GatherConditions;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.MigrationSteps;
 import io.groundwork.controller.engine.OmittedComponents;
@@ -132,6 +133,7 @@ public final class InstallCommand extends HostCommand {
         preflight.observe(suitable, hosts -> preflightAndPlan(context, preflight, hosts));
     PlanContext planContext = plan.planContext();
     GateRunner gateRunner = context.gateRunner(plan.phaseList());
+    LiveCheckRunner liveChecks = new LiveCheckRunner(context);
     if (plan.hasDrift()) {
       MigrationSteps migrationSteps = new MigrationSteps(context, planContext);
       announce(context, plan, migrationSteps.areRequired());
@@ -143,11 +145,19 @@ public final class InstallCommand extends HostCommand {
       }
       plan.report(context, false);
       new PhaseScheduler(context, gateRunner).apply(plan);
+      liveChecks.begin(plan.phaseList(), preflight.refreshFacts(planContext)).finish(true);
     } else {
       plan.report(context, false);
       plan.markUnchanged(context);
-      new LiveVerification(gateRunner)
-          .requireOpen(plan.phaseList(), planContext, context.hostOutcomes());
+      LiveCheckRunner.PendingChecks reports = liveChecks.begin(plan.phaseList(), planContext);
+      boolean isOpen = false;
+      try {
+        new LiveVerification(gateRunner)
+            .requireOpen(plan.phaseList(), planContext, context.hostOutcomes());
+        isOpen = true;
+      } finally {
+        reports.finish(isOpen);
+      }
     }
     endpoints(context, planContext);
   }
@@ -180,6 +190,7 @@ public final class InstallCommand extends HostCommand {
     if (plan.hasDrift()) {
       RestartRisks.requireData(context, plan);
       new OmittedComponents(context, plan).requireInstalled();
+      new LiveCheckRunner(context).requireStart(plan);
       inspect(context, preflight, planContext);
       RestartRisks.requireAccepted(context, plan);
       context.cancellation().throwIfCancelled();

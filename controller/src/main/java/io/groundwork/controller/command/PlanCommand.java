@@ -4,6 +4,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.MigrationSteps;
 import io.groundwork.controller.engine.OmittedComponents;
 import io.groundwork.controller.engine.PlanEffects;
@@ -97,6 +98,9 @@ public final class PlanCommand extends HostCommand {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());
       events.add(new Event.PlanSaved(out.toString(), options.limit, options.only, random));
     }
+    LiveCheckRunner liveChecks = new LiveCheckRunner(context);
+    boolean unusedStart = liveChecks.checkStart(plan);
+    liveChecks.reportOverrides(plan);
     List<Finding> exposures = new ArrayList<>(planEffects.membersWithoutData());
     exposures.addAll(planEffects.availabilityRisks());
     boolean unused = RestartRisks.report(context, exposures);

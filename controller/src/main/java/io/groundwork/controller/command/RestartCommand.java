@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
@@ -97,6 +98,7 @@ public final class RestartCommand extends HostCommand {
     ClusterPlan whole = planner.plan(planContext);
     RestartRisks.requireData(context, whole);
     ServicePhases.requireUnchangedFiles(context, whole);
+    new LiveCheckRunner(context).requireStart(whole);
     PhaseList renewed =
         ServicePhases.of(whole.phaseList(), (host, service) -> renewed(context, host, service));
     return new Plans(whole, planner.plan(renewed, planContext));

@@ -3,11 +3,14 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.DataDiskUsage;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,13 @@ public final class VerifyCommand extends HostCommand {
     preflight.reportVulnerabilities(all);
     Planner planner = new Planner(context);
     ClusterPlan plan = preflight.observeReadOnly(all, planner::plan);
+    LiveCheckRunner liveChecks = new LiveCheckRunner(context);
+    LiveCheckRunner.PendingChecks reports = liveChecks.begin(plan.phaseList(), plan.planContext());
+    boolean unused = liveChecks.checkStart(plan);
+    List<DataDiskUsage.Usage> disks = DataDiskUsage.measure(context, plan.planContext());
+    disks.stream()
+        .filter(disk -> disk.level() != Level.PASS)
+        .forEach(disk -> context.runInputs().events().add(disk.finding()));
     LiveVerification liveVerification =
         new LiveVerification(context.gateRunner(plan.phaseList()).withShortTimeouts());
     List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(plan.phaseList()));
@@ -54,6 +64,14 @@ public final class VerifyCommand extends HostCommand {
     if (closed.isEmpty()) {
       closed.addAll(liveVerification.checkWriting(plan.phaseList()));
     }
+    reports.finish(closed.isEmpty() && !plan.hasDrift());
+    context
+        .hostOutcomes()
+        .markIncomplete(
+            disks.stream()
+                .filter(disk -> disk.level() == Level.ERROR)
+                .map(DataDiskUsage.Usage::host)
+                .toList());
     for (Gate gate : closed) {
       context
           .hostOutcomes()

@@ -55,6 +55,11 @@ public interface Component {
    */
   default void checkExpiry(PlanContext planContext, Findings findings) {}
 
+  /** Returns the checks that ask the installed or running services. */
+  default LiveChecks liveChecks(PlanContext planContext) {
+    return LiveChecks.NONE;
+  }
+
   /**
    * Returns the phases that install this component on its hosts. A pure function: the same context
    * gives the same phases.

@@ -48,7 +48,7 @@ public final class UnitDropIns {
   }
 
   /** Returns whether the unit has drop-ins. */
-  static boolean exist(Facts facts, String unit) {
+  public static boolean exist(Facts facts, String unit) {
     Facts.FileFact directory = facts.files().get(place(unit));
     return directory != null && directory.entries().stream().anyMatch(n -> n.endsWith(".conf"));
   }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Phase;
@@ -89,7 +90,8 @@ public final class ServicePhases {
     boolean read =
         phase.waitsForRestart()
             || phase.rollingRestartPolicy() != null
-            || item.resource() instanceof Archive;
+            || item.resource() instanceof Archive
+            || item.resource() instanceof ProgramFile;
     return read && item.hasDrift();
   }
 

@@ -52,6 +52,8 @@ public final class FakeSession implements Session {
   int lockRefusals = Integer.MAX_VALUE;
   String connectionError = "";
   public FactsBuilder facts;
+  public List<Answer.Disk> disks = List.of();
+  public Map<String, String> sysctlOverrides = Map.of();
 
   public Function<NodeQuery, Answer> answers =
       query -> {
@@ -195,6 +197,12 @@ public final class FakeSession implements Session {
     }
     if (query instanceof NodeQuery.MainProcess) {
       return new Answer.Text("7");
+    }
+    if (query instanceof NodeQuery.DiskUsage) {
+      return new Answer.Disks(disks);
+    }
+    if (query instanceof NodeQuery.SysctlOverrides) {
+      return new Answer.Tree(sysctlOverrides);
     }
     return answers.apply(query);
   }

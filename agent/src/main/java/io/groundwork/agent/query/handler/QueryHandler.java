@@ -71,6 +71,15 @@ public final class QueryHandler implements AutoCloseable {
     if (query instanceof NodeQuery.Names) {
       return DirectoryListing.of(((NodeQuery.Names) query).directories(), new LiveView());
     }
+    if (query instanceof NodeQuery.Classes) {
+      return ClassSearch.answer((NodeQuery.Classes) query);
+    }
+    if (query instanceof NodeQuery.DiskUsage) {
+      return new DiskFree(new LiveView(), new SystemCommands()).answer((NodeQuery.DiskUsage) query);
+    }
+    if (query instanceof NodeQuery.SysctlOverrides) {
+      return new SysctlFiles(new LiveView()).answer((NodeQuery.SysctlOverrides) query);
+    }
     if (query instanceof NodeQuery.UnitWork) {
       return new ServiceActivity(Path.of("/"), new SystemCommands())
           .of(((NodeQuery.UnitWork) query).unit());

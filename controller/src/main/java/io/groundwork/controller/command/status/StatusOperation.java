@@ -1,15 +1,14 @@
 package io.groundwork.controller.command.status;
 
-import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.DataDiskUsage;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.PhaseList;
@@ -20,16 +19,13 @@ import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
-import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.history.RunLogs;
-import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -80,14 +76,19 @@ public final class StatusOperation implements Operation {
         context.executor().start(() -> new StoppableHosts(context, planContext, services).lines());
     CompletableFuture<List<StatusLine>> unprotected =
         context.executor().start(() -> unprotected(context, phases, services));
+    CompletableFuture<List<StatusLine>> reports =
+        context.executor().start(() -> ServiceReports.lines(context, planContext, services));
+    CompletableFuture<List<StatusLine>> disks =
+        context.executor().start(() -> disks(context, planContext));
     List<StatusLine> lines = new ArrayList<>();
     String cluster = planContext.inventory().cluster();
     lines.addAll(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
     lines.addAll(services.lines());
+    lines.addAll(HostExecutor.join(reports));
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stoppable));
     lines.addAll(HostExecutor.join(unprotected));
-    lines.addAll(DataDisks.lines(context, planContext));
+    lines.addAll(HostExecutor.join(disks));
     lines.addAll(expiries(context, planContext));
     if (plans) {
       lines.addAll(PlannedDrift.lines(context, planContext));
@@ -167,62 +168,23 @@ public final class StatusOperation implements Operation {
         : new StatusLine(gate.component(), null, gate.name(), Level.ERROR, verdict.why());
   }
 
-  /** Describes the space on the disks with data, and names those that are almost full. */
-  private static final class DataDisks {
-    private static final int FULL_PERCENT = 95;
-    private static final int ALMOST_FULL_PERCENT = 85;
-
-    private DataDisks() {}
-
-    /** One directory with data; several may be on the same disk. */
-    private record DataDirectory(String host, String path, Mount mount) {
-      int usedPercent() {
-        return (int) (100 - 100 * mount.free() / mount.size());
-      }
-
-      String text() {
-        return path + " is " + usedPercent() + " % full, " + Format.bytes(mount.free()) + " free";
-      }
-
-      StatusLine line(Level level) {
-        return new StatusLine("disks", host, "data disk", level, text());
-      }
-    }
-
-    static List<StatusLine> lines(RunContext context, PlanContext planContext) {
-      List<DataDirectory> all = new ArrayList<>();
-      for (Component component : context.runInputs().components().values()) {
-        for (Host host : planContext.hostsWith(component.schema().name())) {
-          if (context.scope().changeableHosts().contains(host.name())) {
-            component
-                .requirements(planContext.inventory(), host)
-                .dataDirectories()
-                .forEach(path -> find(planContext, host, path).ifPresent(all::add));
-          }
-        }
-      }
-      List<StatusLine> lines = new ArrayList<>();
-      all.stream()
-          .filter(directory -> directory.usedPercent() >= ALMOST_FULL_PERCENT)
-          .map(d -> d.line(d.usedPercent() >= FULL_PERCENT ? Level.ERROR : Level.WARNING))
-          .forEach(lines::add);
-      if (lines.isEmpty()) {
+  /** Names the data disks that need attention; if there are none, the fullest one. */
+  private static List<StatusLine> disks(RunContext context, PlanContext planContext) {
+    List<DataDiskUsage.Usage> all = DataDiskUsage.measure(context, planContext);
+    List<StatusLine> lines =
         all.stream()
-            .max(Comparator.comparingInt(DataDirectory::usedPercent))
+            .filter(disk -> disk.level() != Level.PASS)
             .map(
-                d ->
+                disk ->
+                    new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text()))
+            .toList();
+    return lines.isEmpty()
+        ? all.stream().max(Comparator.comparingInt(DataDiskUsage.Usage::percent)).stream()
+            .map(
+                disk ->
                     new StatusLine(
-                        "disks", null, "fullest", Level.PASS, d.host() + ": " + d.text()))
-            .ifPresent(lines::add);
-      }
-      return lines;
-    }
-
-    /** Returns nothing if the size is unknown, as for network file systems. */
-    private static Optional<DataDirectory> find(PlanContext planContext, Host host, String path) {
-      return PathFileSystem.findMount(planContext.facts(host), path)
-          .filter(mount -> mount.size() > 0 && mount.free() >= 0)
-          .map(mount -> new DataDirectory(host.name(), path, mount));
-    }
+                        "disks", null, "fullest", Level.PASS, disk.host() + ": " + disk.text()))
+            .toList()
+        : lines;
   }
 }

@@ -60,6 +60,7 @@ public record Broker(
             s.features(),
             s.rack(),
             s.properties(),
+            s.plugins(),
             s.unprotected(),
             id));
   }

@@ -131,6 +131,7 @@ record BrokerService(
                 options,
                 agent,
                 broker.settings().jvmOptions(),
+                Plugins.classPath(planContext, broker.settings()),
                 PROPERTIES),
             process.inputs(PROPERTIES, agent),
             UnitSandbox.lines(

@@ -89,14 +89,12 @@ record BrokersCanStop(Brokers brokers, Set<Integer> stopping) implements KafkaGa
     if (!state.hasController()) {
       return new Verdict.NotYet("there is no active controller to move leaders");
     }
-    int behind = state.count(partitionHealth -> !partitionHealth.isRemainderInSync());
+    Predicate<PartitionHealth> late = partitionHealth -> !partitionHealth.isRemainderInSync();
+    int behind = state.count(late);
     if (behind > 0) {
-      return new Verdict.NotYet(
-          "partitions not in full ISR: "
-              + behind
-              + " ("
-              + state.examples(partitionHealth -> !partitionHealth.isRemainderInSync())
-              + ")");
+      String why = "partitions not in full ISR: " + behind + " (" + state.examples(late) + ")";
+      return new OfflineDirectories(brokers)
+          .explain(why, state, late, stopping::contains, nodeQueries);
     }
     String silent = silent(state, nodeQueries);
     return silent.isEmpty() ? evaluate(state, minInsyncReplicas) : new Verdict.NotYet(silent);

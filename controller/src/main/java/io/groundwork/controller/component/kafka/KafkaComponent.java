@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
@@ -78,6 +79,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .evidence(RunningBroker.evidence())
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
             .evidence(RunningProcess.evidence(Broker.UNIT, BrokerService.PROPERTIES));
+    Plugins.require(requirements, settings, host);
     return host.name().equals(Brokers.queryHost(inventory.with(Broker.NAME)))
         ? requirements.probe()
         : requirements;
@@ -99,6 +101,11 @@ public final class KafkaComponent implements ClusteredComponent {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     KafkaPreflight.check(planContext, findings);
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return new KafkaLiveChecks(planContext, Broker.NAME);
   }
 
   @Override

@@ -46,12 +46,14 @@ final class KafkaPhases {
       raise.add(certificates());
       raise.add(new ClusterAccounts(planContext.inventory(), brokers).phase());
     }
-    return TarballService.phases(
-        NAME,
-        services(protocol.first()),
-        new KafkaRollingRestart(brokers, false, planContext),
-        gates(),
-        raise);
+    List<Phase> phases =
+        TarballService.phases(
+            NAME,
+            services(protocol.first()),
+            new KafkaRollingRestart(brokers, false, planContext),
+            gates(),
+            raise);
+    return Plugins.addTo(phases, planContext);
   }
 
   /**

@@ -5,7 +5,6 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.JvmOptions;
 import io.groundwork.controller.component.LogFile;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.TarballService;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.metrics.JmxAgent;
 import io.groundwork.controller.component.security.GivenCertificates;
@@ -100,6 +99,7 @@ public record KafkaProcess(String service, Version version) {
    * @param options further options that Groundwork sets
    * @param agent serves the metrics; null if they are not wanted
    * @param jvmOptions the user's options
+   * @param classPath see {@link Plugins#classPath}
    * @param properties the configuration file
    */
   public List<String> arguments(
@@ -107,6 +107,7 @@ public record KafkaProcess(String service, Version version) {
       List<String> options,
       @Nullable JmxAgent agent,
       List<String> jvmOptions,
+      String classPath,
       String properties) {
     List<String> arguments = new ArrayList<>();
     arguments.add("-Xms" + heap);
@@ -121,7 +122,7 @@ public record KafkaProcess(String service, Version version) {
       arguments.addAll(agent.jvmOptions());
     }
     arguments.add("-cp");
-    arguments.add(TarballService.home(Broker.NAME, version) + "/libs/*");
+    arguments.add(classPath);
     arguments.add("kafka.Kafka");
     arguments.add(properties);
     return arguments;

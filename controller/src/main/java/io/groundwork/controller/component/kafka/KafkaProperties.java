@@ -42,11 +42,16 @@ public final class KafkaProperties {
         REPORTERS);
   }
 
+  /** Checks whether any release of Kafka has the property, for all listeners or for one. */
+  static boolean isKnown(String name) {
+    return DEFINITIONS.hasNamesWith(withoutListener(name) + " ");
+  }
+
   /**
    * Returns the name without the listener that it applies to, and without the SASL mechanism that
    * may follow, as in listener.name.internal.plain.sasl.jaas.config.
    */
-  private static String withoutListener(String name) {
+  static String withoutListener(String name) {
     int end = name.startsWith(LISTENER) ? name.indexOf('.', LISTENER.length()) : -1;
     if (end < 0) {
       return name;

@@ -51,6 +51,10 @@ public record KafkaSettings(
     @Setting(doc = "Additional lines of server.properties, by name.", value = "{}")
         Map<String, String> properties,
     @Setting(
+            doc = "Jars for the class path of brokers and controllers, such as metrics reporters.",
+            value = "[]")
+        List<PluginSettings> plugins,
+    @Setting(
             doc =
                 "Topics that may be offline while one of their brokers is down: topics with no more"
                     + " replicas than min.insync.replicas, including internal ones.",

@@ -45,6 +45,7 @@ final class KafkaValidation {
     settings.check(h -> features(of(h)), "features");
     settings.check(h -> topics(of(h).unprotected()), "unprotected");
     settings.check(h -> rack(of(h)), "rack");
+    settings.check(h -> Plugins.validate(of(h).plugins()), "plugins");
     checkRacks(inventory, problems);
     KafkaPropertyValidation.check(inventory, settings);
     KafkaProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());

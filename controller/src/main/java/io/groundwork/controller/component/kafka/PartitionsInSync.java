@@ -39,10 +39,11 @@ record PartitionsInSync(Brokers brokers, BrokerSet gone) implements KafkaGate {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    return PartitionStatus.evaluate(brokers, gone, false, nodeQueries, this::evaluate);
+    return PartitionStatus.evaluate(
+        brokers, gone, false, nodeQueries, status -> evaluate(status, nodeQueries));
   }
 
-  private Verdict evaluate(PartitionStatus partitionStatus) {
+  private Verdict evaluate(PartitionStatus partitionStatus, NodeQueries nodeQueries) {
     int all = partitionStatus.all();
     // A partition that only an ignored broker has in sync is fine while that broker is registered.
     Predicate<PartitionHealth> late =
@@ -55,7 +56,9 @@ record PartitionsInSync(Brokers brokers, BrokerSet gone) implements KafkaGate {
       return new Verdict.Pass(proof(partitionStatus) + offline(partitionStatus));
     }
     String which = partitionStatus.examples(late) + offline(partitionStatus);
-    return new Verdict.NotYet(behind + " of " + all + " partitions not in full ISR: " + which);
+    String why = behind + " of " + all + " partitions not in full ISR: " + which;
+    return new OfflineDirectories(brokers)
+        .explain(why, partitionStatus, late, gone::contains, nodeQueries);
   }
 
   private static String proof(PartitionStatus partitionStatus) {

@@ -9,11 +9,9 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.TarballService;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
 import io.groundwork.inventory.Host;
-import io.groundwork.inventory.value.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -228,32 +226,26 @@ public record StorageFormat(String clusterId, String firstControllers) {
     Optional.ofNullable(kafka.features())
         .ifPresent(release -> options.addAll(List.of("--release-version", release.toString())));
     return storage(
-        planContext,
-        controller.host(),
-        List.of(controller.settings().dataDir()),
-        kafka.version(),
-        config,
-        options);
+        planContext, controller.host(), List.of(controller.settings().dataDir()), config, options);
   }
 
   /** Returns the resource for the formatted directories of a broker. */
   KafkaStorage storage(PlanContext planContext, Broker broker, String config) {
     KafkaSettings kafka = broker.settings();
-    return storage(planContext, broker.host(), kafka.logDirs(), kafka.version(), config, List.of());
+    return storage(planContext, broker.host(), kafka.logDirs(), config, List.of());
   }
 
   private KafkaStorage storage(
       PlanContext planContext,
       Host host,
       List<String> directories,
-      Version version,
       String config,
       List<String> options) {
     return new KafkaStorage(
         directories,
         Broker.NAME,
         HostJdk.of(planContext, host).home() + "/bin/java",
-        TarballService.home(Broker.NAME, version) + "/libs/*",
+        Plugins.classPath(planContext, Controllers.kafka(planContext.inventory(), host)),
         config,
         clusterId,
         options);

@@ -23,6 +23,7 @@ import io.groundwork.controller.component.kafka.Controllers.Controller;
 import io.groundwork.controller.component.kafka.KafkaProcess;
 import io.groundwork.controller.component.kafka.KafkaSettings;
 import io.groundwork.controller.component.kafka.KraftProperties;
+import io.groundwork.controller.component.kafka.Plugins;
 import io.groundwork.controller.component.kafka.StorageFormat;
 import io.groundwork.controller.component.metrics.JmxAgent;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
@@ -54,12 +55,14 @@ final class ControllerPhases {
     List<Gate> gates = new ArrayList<>();
     controllers.reachable().forEach(c -> gates.add(new ControllerServing(controllers, c)));
     controllers.reachable().forEach(c -> MetricsEndpoint.addGate(c.host(), NAME, gates));
-    return TarballService.phases(
-        NAME,
-        services,
-        new ControllerRollingRestart(controllers, planContext),
-        gates,
-        List.of(join()));
+    List<Phase> phases =
+        TarballService.phases(
+            NAME,
+            services,
+            new ControllerRollingRestart(controllers, planContext),
+            gates,
+            List.of(join()));
+    return Plugins.addTo(phases, planContext);
   }
 
   /**
@@ -147,6 +150,8 @@ final class ControllerPhases {
                 List.of(),
                 agent,
                 controller.settings().jvmOptions(),
+                Plugins.classPath(
+                    planContext, Controllers.kafka(planContext.inventory(), controller.host())),
                 PROPERTIES),
             process.inputs(PROPERTIES, agent),
             UnitSandbox.lines(

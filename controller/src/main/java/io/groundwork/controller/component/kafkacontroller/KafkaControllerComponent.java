@@ -3,10 +3,12 @@ package io.groundwork.controller.component.kafkacontroller;
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
@@ -22,7 +24,9 @@ import io.groundwork.controller.component.kafka.Controllers.Controller;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.component.kafka.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.KafkaListeners;
+import io.groundwork.controller.component.kafka.KafkaLiveChecks;
 import io.groundwork.controller.component.kafka.KafkaSettings;
+import io.groundwork.controller.component.kafka.Plugins;
 import io.groundwork.controller.component.kafka.RunningProcess;
 import io.groundwork.controller.component.kafka.StorageFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
@@ -89,7 +93,8 @@ public final class KafkaControllerComponent implements ClusteredComponent {
     // Without a broker the inventory is invalid, which the validation of kafka reports.
     return inventory.with(Broker.NAME).isEmpty()
         ? withProbe
-        : withProbe.archive(archive(inventory, host));
+        : Plugins.require(
+            withProbe.archive(archive(inventory, host)), Controllers.kafka(inventory, host), host);
   }
 
   private static ArchiveSpec archive(Inventory inventory, Host host) {
@@ -106,6 +111,11 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     ControllerPreflight.check(planContext, findings);
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return new KafkaLiveChecks(planContext, Controllers.NAME);
   }
 
   @Override

@@ -1,0 +1,66 @@
+package io.groundwork.agent.query.handler;
+
+import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.ResourceErrors;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Measures the file systems of directories with df(1). It follows links, knows every type of file
+ * system, and leaves out the blocks that are reserved for root, as operators expect.
+ */
+final class DiskFree {
+  private static final String COLUMNS = "--output=used,avail,itotal,iavail,target";
+
+  /** A number that the file system does not have is shown as a dash. */
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^ *" + "(-|-?[0-9]{1,18}) +".repeat(4) + "(/.*)$");
+
+  private final NodeView view;
+  private final CommandRunner commands;
+
+  DiskFree(NodeView view, CommandRunner commands) {
+    this.view = view;
+    this.commands = commands;
+  }
+
+  Answer answer(NodeQuery.DiskUsage query) {
+    List<Answer.Disk> disks = new ArrayList<>();
+    Duration limit = Duration.ofMillis(query.timeoutMillis());
+    try {
+      for (String directory : query.directories()) {
+        // Before any access from this process, which a hung file system would block for good.
+        CommandResult df = commands.run(limit, List.of("df", "-B1", COLUMNS, "--", directory));
+        Matcher row = ROW.matcher(df.output());
+        if (row.find()) {
+          disks.add(
+              new Answer.Disk(
+                  directory,
+                  row.group(5),
+                  number(row, 1),
+                  number(row, 2),
+                  number(row, 3),
+                  number(row, 4),
+                  view.isWritable(directory)));
+        } else if (!df.output().contains("No such file or directory")) {
+          return new Answer.Failure(df.output().strip(), false);
+        }
+      }
+    } catch (IOException e) {
+      return new Answer.Failure(ResourceErrors.describe(e), false);
+    }
+    return new Answer.Disks(disks);
+  }
+
+  private static long number(Matcher row, int column) {
+    return row.group(column).startsWith("-") ? 0 : Long.parseLong(row.group(column));
+  }
+}

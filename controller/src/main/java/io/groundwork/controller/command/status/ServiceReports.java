@@ -1,0 +1,48 @@
+package io.groundwork.controller.command.status;
+
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.LiveCheckRunner;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.StatusLine;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Describes what the running services report: offline directories, and overridden values. */
+final class ServiceReports {
+  private ServiceReports() {}
+
+  static List<StatusLine> lines(
+      RunContext context, PlanContext planContext, ServiceStates services) {
+    LiveCheckRunner runner = new LiveCheckRunner(context);
+    Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (name, component) ->
+                answers.put(
+                    name, context.executor().start(() -> runner.ask(planContext, component))));
+    Set<Finding> shown = new HashSet<>();
+    List<StatusLine> lines = new ArrayList<>();
+    answers.forEach(
+        (component, findings) -> {
+          for (Finding found : HostExecutor.join(findings)) {
+            // Other lines name the services that are away.
+            boolean isAway = found.host() != null && !services.isServing(component, found.host());
+            if (!isAway && shown.add(found)) {
+              String text = found.seen() + "; " + found.why() + ". " + found.action();
+              lines.add(
+                  new StatusLine(component, found.host(), found.check(), found.level(), text));
+            }
+          }
+        });
+    return lines;
+  }
+}

@@ -1,0 +1,51 @@
+package io.groundwork.controller.component;
+
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks of a component that ask its installed or running services. Unlike gates they do not
+ * wait, because they find what only an operator can put right.
+ *
+ * <p>A finding that {@code install} fixes ({@link Finding#fixedByInstall}) is expected while a
+ * change is pending or a service starts. Once the hosts match the inventory and all gates pass, the
+ * engine turns it into an error.
+ */
+public interface LiveChecks {
+  /** No checks. */
+  LiveChecks NONE = new LiveChecks() {};
+
+  /**
+   * Checks that the service on a host would start, before anything is changed.
+   *
+   * @param deleted the files that the run will delete there
+   */
+  default void checkStart(
+      Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {}
+
+  /** Compares the values that the services use with the inventory. */
+  default void checkValues(NodeQueries nodeQueries, Findings findings) {}
+
+  /** Checks that the services still use all their data directories. */
+  default void checkDirectories(NodeQueries nodeQueries, Findings findings) {}
+
+  /**
+   * Returns the finding that a service could not be asked.
+   *
+   * @param host null if no service of the cluster could
+   * @param what the subject of the question
+   */
+  static Finding noAnswer(@Nullable String host, String what, String why) {
+    return new Finding(
+        host,
+        "no-answer",
+        Level.WARNING,
+        what + " could not be read",
+        why,
+        "Check whether the service is overloaded, then run 'groundwork verify'.",
+        true);
+  }
+}

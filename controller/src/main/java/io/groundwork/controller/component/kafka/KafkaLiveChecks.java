@@ -1,0 +1,38 @@
+package io.groundwork.controller.component.kafka;
+
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.inventory.Host;
+import java.util.Collection;
+
+/**
+ * The live checks of brokers or controllers.
+ *
+ * @param component the name of one of these two components
+ */
+public record KafkaLiveChecks(PlanContext planContext, String component) implements LiveChecks {
+  @Override
+  public void checkStart(
+      Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
+    ClassesFound.of(planContext, component, host)
+        .ifPresent(classes -> classes.report(nodeQueries, deleted, findings));
+  }
+
+  @Override
+  public void checkValues(NodeQueries nodeQueries, Findings findings) {
+    Brokers.of(planContext)
+        .ifPresent(
+            brokers ->
+                new ValuesInForce(planContext, brokers, component).check(nodeQueries, findings));
+  }
+
+  /** A controller has one directory, and ends if it fails. */
+  @Override
+  public void checkDirectories(NodeQueries nodeQueries, Findings findings) {
+    Brokers.of(planContext)
+        .filter(brokers -> component.equals(Broker.NAME))
+        .ifPresent(brokers -> new OfflineDirectories(brokers).check(nodeQueries, findings));
+  }
+}

@@ -1,0 +1,247 @@
+package io.groundwork.controller.component.kafka;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.Setting;
+import io.groundwork.agent.query.Answer.Setting.Source;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.Controllers.Controller;
+import io.groundwork.controller.component.kafka.PropertyOverrides.OverridingValue;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Compares the properties that the inventory sets with the values that the running brokers or
+ * controllers report. Settings that are stored in the cluster take precedence over their files.
+ *
+ * <p>They are reported, and never removed: a stored retention may be what keeps messages.
+ */
+final class ValuesInForce {
+  private static final String CHECK = "values-in-force";
+  private static final String SUBJECT = "the values in force";
+  private static final String ENCRYPTED = "SSL://";
+  private static final int MILLIS = 8000;
+
+  private final PlanContext planContext;
+  private final Brokers brokers;
+  private final String component;
+
+  /**
+   * A broker or controller.
+   *
+   * @param wanted the lines of its file that the inventory sets
+   */
+  private record Member(
+      String component,
+      Host host,
+      int id,
+      String servers,
+      boolean isListening,
+      Map<String, String> wanted) {
+    boolean isBroker() {
+      return component.equals(Broker.NAME);
+    }
+
+    @Override
+    public String toString() {
+      return (isBroker() ? "broker " : "controller ") + id;
+    }
+  }
+
+  ValuesInForce(PlanContext planContext, Brokers brokers, String component) {
+    this.planContext = planContext;
+    this.brokers = brokers;
+    this.component = component;
+  }
+
+  void check(NodeQueries nodeQueries, Findings findings) {
+    List<Member> running = new ArrayList<>();
+    for (Member member : members()) {
+      if (member.isListening()) {
+        running.add(member);
+      } else {
+        findings.add(LiveChecks.noAnswer(member.host().name(), SUBJECT, member + " does not run"));
+      }
+    }
+    if (running.isEmpty()) {
+      return;
+    }
+    Answer answer = ask(running, nodeQueries);
+    if (!(answer instanceof Answer.Settings settings)) {
+      findings.add(LiveChecks.noAnswer(null, SUBJECT, Verdict.closed(answer).why()));
+      return;
+    }
+    for (Member member : running) {
+      List<Setting> reported = settings.byNode().get(member.id());
+      if (reported == null) {
+        findings.add(
+            LiveChecks.noAnswer(
+                member.host().name(), SUBJECT, settings.failures().getOrDefault(member.id(), "")));
+      } else {
+        PropertyOverrides.find(member.wanted(), reported)
+            .forEach(value -> findings.add(finding(member, value)));
+      }
+    }
+  }
+
+  private Answer ask(List<Member> running, NodeQueries nodeQueries) {
+    List<Integer> ids = running.stream().map(Member::id).toList();
+    if (component.equals(Broker.NAME)) {
+      return nodeQueries.ask(
+          brokers.queryHost(), new KafkaQuery.Settings(brokers.servers(), false, ids, MILLIS));
+    }
+    Controllers controllers = Controllers.of(planContext).orElseThrow();
+    return nodeQueries.ask(
+        controllers.queryHost(), new KafkaQuery.Settings(controllers.servers(), true, ids, MILLIS));
+  }
+
+  /** Returns the reachable members for which the inventory sets properties. */
+  private List<Member> members() {
+    Stream<Member> all =
+        component.equals(Broker.NAME)
+            ? brokers.reachable().stream().map(this::member)
+            : Controllers.of(planContext).stream()
+                .flatMap(c -> c.reachable().stream())
+                .map(this::member);
+    return all.filter(member -> !member.wanted().isEmpty()).toList();
+  }
+
+  private Member member(Broker broker) {
+    Map<String, String> wanted = new TreeMap<>(broker.settings().properties());
+    if (!wanted.isEmpty()) {
+      // Groundwork adds its own listeners to some values.
+      Properties file =
+          parse(BrokerService.of(planContext, brokers).text(broker, brokers.protocol().first()));
+      wanted.replaceAll(file::getProperty);
+    }
+    return new Member(
+        Broker.NAME,
+        broker.host(),
+        broker.id(),
+        broker.servers(),
+        broker.process().isListening(),
+        wanted);
+  }
+
+  private static Properties parse(String text) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return properties;
+  }
+
+  /** A controller gets some of the brokers' properties, too. */
+  private Member member(Controller controller) {
+    Map<String, String> shared =
+        Controllers.kafka(planContext.inventory(), controller.host()).properties();
+    Map<String, String> wanted = new TreeMap<>(ControllerProperties.lines(planContext, controller));
+    wanted
+        .keySet()
+        .removeIf(
+            name ->
+                !shared.containsKey(name) && !controller.settings().properties().containsKey(name));
+    return new Member(
+        Controllers.NAME,
+        controller.host(),
+        controller.id(),
+        controller.listeners().servers(controller.addresses()),
+        controller.process().isListening(),
+        wanted);
+  }
+
+  private Finding finding(Member member, OverridingValue value) {
+    Setting setting = value.setting();
+    String host = setting.source() == Source.CLUSTER ? null : member.host().name();
+    String place =
+        switch (setting.source()) {
+          case NODE -> "is stored for " + member;
+          case CLUSTER -> "is stored for the whole cluster";
+          case START -> "is what " + member + " was started with";
+        };
+    String seen =
+        setting.value() == null
+            ? "a hidden value of "
+                + setting.name()
+                + " "
+                + place
+                + ", but the inventory sets "
+                + value.property()
+            : setting.name()
+                + "="
+                + setting.value()
+                + " "
+                + place
+                + ", but the inventory has "
+                + value.property()
+                + "="
+                + value.wanted();
+    if (setting.source() == Source.START) {
+      return new Finding(
+          host,
+          CHECK,
+          Level.WARNING,
+          seen,
+          "the inventory's value is not in force",
+          "Run 'groundwork install'. If the value stays, see whether a drop-in overrides it: systemctl cat "
+              + component,
+          true);
+    }
+    String why = "this is drift: a stored setting takes precedence over the inventory";
+    if (host == null && brokers.isKraft() && setting.name().equals(MinInsyncReplicas.SETTING)) {
+      // Kafka 4 needs this one for the whole cluster, so install stores it.
+      String stored =
+          brokers.brokerOn(brokers.queryHost()).settings().properties().get(setting.name());
+      boolean isFixed = value.wanted().equals(stored);
+      String action =
+          isFixed
+              ? "Run 'groundwork install'."
+              : "Set it only under components.kafka.properties: Kafka 4 has one value for all.";
+      return new Finding(null, CHECK, Level.ERROR, seen, why, action, isFixed);
+    }
+    String first =
+        value.isInstalled()
+            ? ""
+            : "First run 'groundwork install', or the value of the last start applies. ";
+    Member through = host == null ? member(brokers.brokerOn(brokers.queryHost())) : member;
+    return new Finding(
+        host, CHECK, Level.ERROR, seen, why, first + removal(through, setting), false);
+  }
+
+  /** Returns the advice with the command that removes a stored setting. */
+  private static String removal(Member through, Setting setting) {
+    String directory = "/etc/" + through.component();
+    String certificate =
+        " --command-config <(printf '%s\\n' security.protocol=SSL ssl.keystore.type=PEM ssl.truststore.type=PEM"
+            + (" ssl.keystore.location=" + directory + "/host.pem")
+            + (" ssl.truststore.location=" + directory + "/authority.pem)");
+    return "To remove it, run as root on "
+        + through.host().name()
+        + ": kafka-configs.sh "
+        + (through.isBroker() ? "--bootstrap-server " : "--bootstrap-controller ")
+        + through.servers().replace(ENCRYPTED, "")
+        + (through.servers().startsWith(ENCRYPTED) ? certificate : "")
+        + " --alter --entity-type brokers "
+        + (setting.source() == Source.CLUSTER
+            ? "--entity-default"
+            : "--entity-name " + through.id())
+        + " --delete-config "
+        + setting.name();
+  }
+}

@@ -1,0 +1,193 @@
+package io.groundwork.controller.engine;
+
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the {@link LiveChecks} of the selected components, and reports their findings. */
+public final class LiveCheckRunner {
+  private final RunContext context;
+  private final Set<Finding> reported = ConcurrentHashMap.newKeySet();
+
+  public LiveCheckRunner(RunContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Reports the files that a plan deletes, and the services that would not start afterwards.
+   *
+   * @return whether all would start
+   */
+  public boolean checkStart(ClusterPlan plan) {
+    PlanContext planContext = plan.planContext();
+    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
+    for (Component component : context.runInputs().components().values()) {
+      for (Host host : planContext.hostsWith(component.schema().name())) {
+        List<String> deleted = DeletedFiles.on(plan, host.name());
+        // Two components may run from the same files.
+        boolean isAffected = isSelected(component) || !deleted.isEmpty();
+        LiveChecks own = component.liveChecks(planContext);
+        if (isAffected && isInScope(host.name()) && own != LiveChecks.NONE) {
+          checks.add(
+              start(findings -> own.checkStart(host, deleted, context.sessionPool(), findings)));
+        }
+      }
+    }
+    List<Finding> findings = await(checks);
+    findings.forEach(this::report);
+    DeletedFiles.findings(plan).forEach(this::report);
+    return findings.stream().noneMatch(finding -> finding.level() == Level.ERROR);
+  }
+
+  /**
+   * Does the same before a change.
+   *
+   * @throws RunAbortedException if a service would not start; it has been reported
+   */
+  public void requireStart(ClusterPlan plan) {
+    if (!checkStart(plan)) {
+      throw new RunAbortedException("a service would not start");
+    }
+  }
+
+  /** Reports the values that override the inventory, also after the plan has been applied. */
+  public void reportOverrides(ClusterPlan plan) {
+    reportLasting(await(values(plan.planContext())));
+    reportKernelSettings(plan.phaseList(), plan.planContext());
+  }
+
+  /** Reports the kernel settings of these phases that other files override at the next boot. */
+  public void reportKernelSettings(PhaseList phaseList, PlanContext planContext) {
+    KernelSettingOverrides.findings(context, phaseList, planContext).forEach(this::report);
+  }
+
+  /** Returns what the running services report, for all hosts of the run. */
+  public List<Finding> ask(PlanContext planContext, Component component) {
+    LiveChecks checks = component.liveChecks(planContext);
+    return !isSelected(component) || checks == LiveChecks.NONE
+        ? List.of()
+        : await(
+            List.of(
+                start(findings -> checks.checkDirectories(context.sessionPool(), findings)),
+                start(findings -> checks.checkValues(context.sessionPool(), findings))));
+  }
+
+  /**
+   * Begins all checks of the running services, while gates are checked. What no change and no
+   * waiting can fix is reported at once.
+   */
+  public PendingChecks begin(PhaseList phaseList, PlanContext planContext) {
+    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
+    checks.add(
+        context
+            .executor()
+            .start(
+                () ->
+                    reportLasting(
+                        KernelSettingOverrides.findings(context, phaseList, planContext))));
+    for (Component component : context.runInputs().components().values()) {
+      if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
+        checks.add(context.executor().start(() -> reportLasting(ask(planContext, component))));
+      }
+    }
+    return new PendingChecks(planContext, checks);
+  }
+
+  /** Checks that have begun. */
+  public final class PendingChecks {
+    private final PlanContext planContext;
+    private final List<CompletableFuture<List<Finding>>> checks;
+
+    private PendingChecks(PlanContext planContext, List<CompletableFuture<List<Finding>>> checks) {
+      this.planContext = planContext;
+      this.checks = checks;
+    }
+
+    /**
+     * Waits for the checks, and marks the hosts with errors as incomplete.
+     *
+     * @param isSettled whether the hosts match the inventory and all gates have passed; every value
+     *     must then be in force, and every service must answer
+     */
+    public void finish(boolean isSettled) {
+      context.cancellation().throwIfCancelled();
+      if (await(checks).stream().anyMatch(Finding::fixedByInstall) && isSettled) {
+        // A service may have been starting when it was asked.
+        PlanContext now = new Preflight(context).refreshFacts(planContext);
+        for (Component component : context.runInputs().components().values()) {
+          ask(now, component).forEach(finding -> report(asError(finding)));
+        }
+      }
+      List<Finding> errors =
+          reported.stream().filter(finding -> finding.level() == Level.ERROR).toList();
+      for (Finding error : errors) {
+        context
+            .hostOutcomes()
+            .markIncomplete(
+                error.host() == null ? planContext.facts().keySet() : Set.of(error.host()));
+      }
+    }
+  }
+
+  private static Finding asError(Finding f) {
+    return f.fixedByInstall()
+        ? new Finding(f.host(), f.check(), Level.ERROR, f.seen(), f.why(), f.action(), false)
+        : f;
+  }
+
+  private List<CompletableFuture<List<Finding>>> values(PlanContext planContext) {
+    return context.runInputs().components().values().stream()
+        .filter(this::isSelected)
+        .map(component -> component.liveChecks(planContext))
+        .filter(checks -> checks != LiveChecks.NONE)
+        .map(checks -> start(findings -> checks.checkValues(context.sessionPool(), findings)))
+        .toList();
+  }
+
+  private CompletableFuture<List<Finding>> start(Consumer<Findings> check) {
+    return context
+        .executor()
+        .start(
+            () -> {
+              Findings findings = new Findings();
+              check.accept(findings);
+              return findings.all().stream().filter(finding -> isInScope(finding.host())).toList();
+            });
+  }
+
+  private static List<Finding> await(List<CompletableFuture<List<Finding>>> checks) {
+    return HostExecutor.awaitAll(checks).stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** Reports the findings that install does not fix, and returns all. */
+  private List<Finding> reportLasting(List<Finding> findings) {
+    findings.stream().filter(finding -> !finding.fixedByInstall()).forEach(this::report);
+    return findings;
+  }
+
+  private void report(Finding finding) {
+    if (reported.add(finding)) {
+      context.runInputs().events().add(finding);
+    }
+  }
+
+  private boolean isSelected(Component component) {
+    return context.scope().selectedComponents().contains(component.schema().name());
+  }
+
+  private boolean isInScope(@Nullable String host) {
+    return host == null || context.scope().changeableHosts().contains(host);
+  }
+}
