@@ -91,17 +91,18 @@ defaults() {
 }
 
 check_settings() {
+  local plain='debian|debian-11|debian-13|glibc-2\.17|glibc-2\.28'
   [[ ${setting[user]} =~ ^[a-z_][a-z0-9_-]{0,30}$ ]] || die 5 "'${setting[user]}' is not a valid user name" "Use lower-case letters."
   [[ ${setting[ssh-port]} =~ ^[1-9][0-9]{0,4}$ ]] || die 5 "'${setting[ssh-port]}' is not a valid port" "Use 1 to 65535."
-  [[ ${setting[family]} =~ ^(kubernetes(,(kubernetes|kubernetes-vm|vm))*|(debian|rpm|vm)(,(debian|rpm|vm))*)$ ]] ||
+  [[ ${setting[family]} =~ ^(kubernetes(,(kubernetes|kubernetes-vm|vm))*|($plain|rpm|vm)(,($plain|rpm|vm))*)$ ]] ||
     die 5 "'${setting[family]}' is not a valid list of families" \
-      "Use debian, rpm or vm, or several of them, separated by commas; or kubernetes, followed by kubernetes-vm or vm."
+      "Use one of those in lab help, or several of them, separated by commas; or kubernetes, followed by kubernetes-vm or vm."
   if [ -n "${setting[kubernetes-version]}" ]; then
     [[ ${setting[kubernetes-version]} =~ ^1\.[0-9]+\.[0-9]+$ ]] ||
       die 5 "'${setting[kubernetes-version]}' is not a valid version of Kubernetes" "Use one like 1.34.3."
     has_kubernetes || die 5 "--kubernetes-version is only for hosts of the family kubernetes" "Add --kubernetes."
   fi
-  [[ ${setting[family]} =~ ^(debian|kubernetes)$ ]] || setting[repository]=yes
+  [[ ${setting[family]} =~ ^(($plain)(,($plain))*|kubernetes)$ ]] || setting[repository]=yes
   [[ ${setting[include]} =~ ^[a-z0-9.+,-]*$ ]] || die 5 "'${setting[include]}' is not a valid list of packages" "Write package names, separated by commas."
 }
 

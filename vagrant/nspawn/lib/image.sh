@@ -7,21 +7,25 @@ packages=systemd,systemd-sysv,dbus,openssh-server,sudo,iproute2,procps,kmod,ca-c
 # In a virtual machine, installing a package takes many times as long. So what servers need is there already: NFS, chrony, the tools for
 # data disks, and kubeadm's small tools. The tests install these packages in containers.
 declare -A family_packages=(
-  [debian]=''
+  [debian]='' [debian-11]='' [debian-13]='' [glibc-2.17]='' [glibc-2.28]=''
   [rpm]=',dnf,rpm,createrepo-c,firewalld,iptables,policycoreutils,selinux-utils'
   [kubernetes]=',containerd,runc,containernetworking-plugins,iptables,conntrack,ebtables,socat,ethtool,netcat-openbsd'
   [vm]=',linux-image-cloud-amd64,initramfs-tools,zstd,udev,chrony,python3,tzdata,nfs-kernel-server,xfsprogs,netbase,conntrack,socat,ethtool,ebtables,iptables'
 )
 family_packages[kubernetes-vm]=${family_packages[vm]}${family_packages[kubernetes]}
+declare -A family_suite=([debian-11]=bullseye [debian-13]=trixie [glibc-2.28]=bullseye)
+# A family with an old C library starts from a copy of another one's image.
+declare -A family_base=([glibc-2.17]=debian [glibc-2.28]=debian-11)
 recipes=$(dirname "$here")/packages
 
 # What a family's image is made of decides its name, so that a change here makes a new one.
 image_path() {
   local key
   key=$({
-    printf '%s\n' "$suite" "$packages${family_packages[$1]}" "${setting[include]}" "$(dpkg --print-architecture)"
+    printf '%s\n' "${family_suite[$1]:-$suite}" "$packages${family_packages[$1]}" "${setting[include]}" "$(dpkg --print-architecture)"
     declare -f image_customize
     [ ! -d "$recipes/image-$1" ] || cat "$recipes/image-$1"/*
+    [ -z "${family_base[$1]:-}" ] || { echo "$1" && cat "$recipes/old-glibc"; }
   } | sha256sum | cut -c1-12)
   printf '%s/image-%s' "$cache" "$key"
 }
@@ -30,17 +34,24 @@ image_ready() {
   local image began=$SECONDS log
   image=$(image_path "$1")
   [ ! -d "$image" ] || return 0
+  [ -z "${family_base[$1]:-}" ] || base_image_ready "$1"
   say "creating the root image for the family $1 (only once, takes about half a minute)"
   cache_ready
   log=$cache/mmdebstrap.log
   if ! image_make "$1" "$image.making" >"$log" 2>&1; then
     tail -n 20 "$log" >&2
     rm -rf --one-file-system "$image.making"
-    die 3 "mmdebstrap could not create the root image" "The end of its output is above, the complete output is in $log."
+    die 3 "the root image could not be created" "The end of its output is above, the complete output is in $log."
   fi
   rm -f "$log"
   mv "$image.making" "$image"
   say "root image created in $((SECONDS - began)) s"
+}
+
+base_image_ready() {
+  [ "$(uname -m)" = x86_64 ] || die 3 "the family $1 exists only for x86_64" "Use another family."
+  command -v micromamba >/dev/null || die 3 "the family $1 needs micromamba" "Install it, or use another family."
+  image_ready "${family_base[$1]}"
 }
 
 # An empty place to make things in: what an interrupted run left half done goes first.
@@ -52,11 +63,15 @@ cache_ready() {
 
 # image_make FAMILY DIRECTORY
 image_make() {
+  if [ -n "${family_base[$1]:-}" ]; then
+    cp -a "$(image_path "${family_base[$1]}")" "$2" && "$recipes/old-glibc" "$2" "${1#glibc-}"
+    return
+  fi
   mmdebstrap --mode=root --variant=minbase \
     --include="$packages${family_packages[$1]}${setting[include]:+,${setting[include]}}" \
     --aptopt='Acquire::Languages "none"' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-    "$suite" "$2" "$(debian_mirror)" &&
+    "${family_suite[$1]:-$suite}" "$2" "$(debian_mirror)" &&
     image_customize "$2" || return
   [ ! -d "$recipes/image-$1" ] || "$recipes/image-$1/customize" "$2"
 }
