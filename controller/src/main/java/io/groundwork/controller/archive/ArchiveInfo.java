@@ -2,6 +2,7 @@ package io.groundwork.controller.archive;
 
 import io.groundwork.agent.resource.TarEntries;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.platform.ProgramRequirements;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
@@ -23,23 +25,29 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * @param unpackedBytes the unpacked size in bytes
  * @param release the entries of the release file in the top-level directory; empty if it was not
  *     read
+ * @param programs what its native programs need, one entry for each processor
  */
-record ArchiveInfo(String topDirectory, long unpackedBytes, Map<String, String> release) {
+record ArchiveInfo(
+    String topDirectory,
+    long unpackedBytes,
+    Map<String, String> release,
+    List<ProgramRequirements> programs) {
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
   private static final int BUFFER = 1 << 16;
   private static final int LONGEST_RELEASE = 1 << 16;
 
-  /** The search for the release file ends after this many unpacked bytes. No JDK is larger. */
+  /** Reading ends after this many unpacked bytes. No JDK is larger. */
   private static final long MOST = 4L << 30;
 
   /**
-   * Reads an archive, but no more of it than necessary.
+   * Reads an archive.
    *
    * @param withRelease whether to look for the release file of a JDK
    */
   static ArchiveInfo of(Path file, boolean withRelease) throws IOException {
     if (isProgram(file)) {
-      return new ArchiveInfo(ArchiveFile.PROGRAM, Files.size(file), Map.of());
+      return new ArchiveInfo(
+          ArchiveFile.PROGRAM, Files.size(file), Map.of(), ArchivePrograms.ofProgram(file));
     }
     long unpacked = unpackedBytes(file);
     try (InputStream in = Files.newInputStream(file)) {
@@ -51,15 +59,17 @@ record ArchiveInfo(String topDirectory, long unpackedBytes, Map<String, String> 
       String top = topDirectory(entry.getName());
       Map<String, String> release = Map.of();
       long passed = 0;
-      while (withRelease && entry != null) {
-        if (plain(entry.getName()).equals(top + "/release") && entry.isFile()) {
+      ArchivePrograms programs = new ArchivePrograms();
+      while (entry != null) {
+        if (withRelease && plain(entry.getName()).equals(top + "/release") && entry.isFile()) {
           release = release(tar.content().readNBytes(LONGEST_RELEASE));
-          break;
+        } else {
+          programs.add(entry, tar.content());
         }
         passed += Math.min(entry.getSize(), MOST);
         entry = passed < MOST ? tar.next() : null;
       }
-      return new ArchiveInfo(top, unpacked, release);
+      return new ArchiveInfo(top, unpacked, release, programs.requirements());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.groundwork.controller.archive;
 
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.platform.ProgramRequirements;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Caches the digest and the information about each archive in a small file. An entry is valid until
@@ -57,6 +59,11 @@ final class ArchiveMetadataCache {
     known.setProperty("top", entry.archiveInfo().topDirectory());
     known.setProperty("unpacked", String.valueOf(entry.archiveInfo().unpackedBytes()));
     entry.archiveInfo().release().forEach((k, v) -> known.setProperty(RELEASE + k, v));
+    known.setProperty(
+        "programs",
+        entry.archiveInfo().programs().stream()
+            .map(ProgramRequirements::text)
+            .collect(Collectors.joining("\n")));
     Files.createDirectories(directory);
     Path temporary = Files.createTempFile(directory, "new", "");
     try (Writer out = Files.newBufferedWriter(temporary, StandardCharsets.UTF_8)) {
@@ -68,7 +75,8 @@ final class ArchiveMetadataCache {
   private static Optional<Entry> entry(Properties known) {
     String digest = known.getProperty("digest", "");
     String unpacked = known.getProperty("unpacked", "");
-    if (digest.isEmpty() || !unpacked.matches("[0-9]{1,18}")) {
+    String programs = known.getProperty("programs");
+    if (programs == null || digest.isEmpty() || !unpacked.matches("[0-9]{1,18}")) {
       return Optional.empty();
     }
     Map<String, String> release = new TreeMap<>();
@@ -78,7 +86,11 @@ final class ArchiveMetadataCache {
       }
     }
     ArchiveInfo archiveInfo =
-        new ArchiveInfo(known.getProperty("top", ""), Long.parseLong(unpacked), release);
+        new ArchiveInfo(
+            known.getProperty("top", ""),
+            Long.parseLong(unpacked),
+            release,
+            programs.lines().map(ProgramRequirements::parse).toList());
     return Optional.of(new Entry(digest, archiveInfo));
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,7 +53,8 @@ final class DigestVerifier {
           before.size(),
           entry.archiveInfo().unpackedBytes(),
           entry.archiveInfo().topDirectory(),
-          entry.archiveInfo().release());
+          entry.archiveInfo().release(),
+          entry.archiveInfo().programs());
     } catch (IOException e) {
       throw new InvalidInputException(
           spec.location(),
@@ -69,7 +71,7 @@ final class DigestVerifier {
     }
     if (spec.asIs()) {
       long size = Files.size(locatedArchive.file());
-      return new ArchiveMetadataCache.Entry(digest, new ArchiveInfo("", size, Map.of()));
+      return new ArchiveMetadataCache.Entry(digest, new ArchiveInfo("", size, Map.of(), List.of()));
     }
     try {
       // If the settings contain no version, it is taken from the release file.

@@ -17,6 +17,8 @@ import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.RunInfo;
+import io.groundwork.controller.report.Terminal;
+import io.groundwork.controller.runtime.HostRuntimes;
 import io.groundwork.controller.runtime.RuntimeCache;
 import io.groundwork.controller.runtime.RuntimeJdks;
 import io.groundwork.controller.runtime.RuntimeProvider;
@@ -32,9 +34,11 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates the objects that a run needs. */
@@ -55,7 +59,7 @@ final class RunFactory {
         inventory,
         componentRegistry.components(),
         playbook(componentRegistry.components().keySet(), report),
-        connector(archives, report, tcpTimeout),
+        connector(inventory, archives, report, tcpTimeout),
         archives::resolve,
         Ticker.REAL,
         report,
@@ -63,15 +67,17 @@ final class RunFactory {
   }
 
   private static Connector connector(
-      ReportedArchives archives, Report report, Duration tcpTimeout) {
+      Inventory inventory, ReportedArchives archives, Report report, Duration tcpTimeout) {
     RuntimeJdks jdks =
         new RuntimeJdks(
             LocalDirectories.cache(),
-            Path.of(System.getProperty("java.home")),
             spec -> Objects.requireNonNull(archives.resolve(List.of(spec)).get(spec.location())),
             archives);
+    RuntimeCache cache =
+        new RuntimeCache(
+            LocalDirectories.cache(), LocalDirectories.home().resolve("agent"), RunFactory::notice);
     RuntimeProvider runtimes =
-        new RuntimeCache(LocalDirectories.cache(), LocalDirectories.home().resolve("agent"), jdks);
+        new HostRuntimes(inventory, Path.of(System.getProperty("java.home")), jdks, cache);
     SessionFactory sessions =
         (host, channel, runtime, bringProbe) ->
             AgentSession.open(
@@ -81,6 +87,13 @@ final class RunFactory {
                 digest -> archives.open(host.name(), digest),
                 bringProbe);
     return new SshConnector(runtimes, sessions, report, tcpTimeout);
+  }
+
+  /** Explains a pause where no live lines do, and leaves standard output to the command. */
+  private static void notice(String text) {
+    if (!Terminal.isLive()) {
+      System.err.println("groundwork: " + text);
+    }
   }
 
   private static Playbook playbook(Collection<String> components, Report report) {
@@ -99,6 +112,7 @@ final class RunFactory {
     private final InventoryArchives archives;
     private final Report report;
     private final Map<String, ArchiveFile> known = new ConcurrentHashMap<>();
+    private final Set<String> reported = new HashSet<>();
 
     ReportedArchives(Path inventory, Report report) {
       Path directory = inventory.toAbsolutePath().resolveSibling("");
@@ -108,18 +122,20 @@ final class RunFactory {
     }
 
     /**
-     * Returns the archives by their location, as written in the inventory.
+     * Returns the archives by their location, as written in the inventory. Calls take turns,
+     * because the agent's runtime may need a JDK that is being downloaded.
      *
      * @throws RunAbortedException if some are missing or do not match their digest; the reasons
      *     have been reported
      */
-    Map<String, ArchiveFile> resolve(List<ArchiveSpec> specs) {
+    synchronized Map<String, ArchiveFile> resolve(List<ArchiveSpec> specs) {
       try {
         Map<String, ArchiveFile> found = archives.resolve(specs);
         found.values().forEach(archive -> known.put(archive.digest(), archive));
         return found;
       } catch (UnusableArchivesException e) {
-        e.all().forEach(report::add);
+        e.all().stream().filter(failure -> !reported.contains(failure.what())).forEach(report::add);
+        e.all().forEach(failure -> reported.add(failure.what()));
         throw new RunAbortedException("some archives cannot be used");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -63,7 +63,8 @@ public record ArchiveSpec(
         .toList();
   }
 
-  private ArchiveSpec shared() {
+  /** Returns the same file as a setting of the cluster. */
+  public ArchiveSpec shared() {
     return new ArchiveSpec(component, version, location, sha512, sha256, null, asIs);
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Archive;
+import io.groundwork.controller.platform.ProgramRequirements;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
@@ -40,6 +41,7 @@ public record PlanContext(
    * @param topDirectory the directory that contains everything in the tarball; {@link #PROGRAM} if
    *     the file is a single program
    * @param release for a JDK: the entries of its {@code release} file; else empty
+   * @param programs what its native programs need, one entry for each processor
    */
   public record ArchiveFile(
       String name,
@@ -48,7 +50,20 @@ public record PlanContext(
       long size,
       long unpackedBytes,
       String topDirectory,
-      Map<String, String> release) {
+      Map<String, String> release,
+      List<ProgramRequirements> programs) {
+
+    /** Describes a file without native programs. */
+    public ArchiveFile(
+        String name,
+        String algorithm,
+        String digest,
+        long size,
+        long unpackedBytes,
+        String topDirectory,
+        Map<String, String> release) {
+      this(name, algorithm, digest, size, unpackedBytes, topDirectory, release, List.of());
+    }
 
     /** Value of {@code top} if the file is not a tarball. */
     public static final String PROGRAM = "a single program";

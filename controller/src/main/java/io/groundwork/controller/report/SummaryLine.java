@@ -41,7 +41,7 @@ final class SummaryLine {
     }
     if (!summary.unreachableHosts().isEmpty()
         && summary.unreachableHosts().size() == summary.hosts()) {
-      return ": no connection to any host";
+      return ": no host could be used";
     }
     List<String> failed =
         runState.failures.stream()

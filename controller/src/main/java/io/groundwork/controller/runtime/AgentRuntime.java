@@ -1,17 +1,17 @@
 package io.groundwork.controller.runtime;
 
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The programs that a node needs to run the agent.
  *
  * @param agent the runtime image with the agent
- * @param probe the probe, which runs on the same image
- * @param arch the CPU architecture of the image, as printed by {@code uname -m}
- * @param glibc the minimum glibc version of the image, for example 2.17; empty if it needs none
- * @param jdk the JDK that the image was linked from, for messages
+ * @param probeDigest the digest of the probe, which runs on the same image
+ * @param probe returns the probe. It is built at the first call, because that takes longer than the
+ *     agent, and not every command needs it
  */
-public record AgentRuntime(Bundle agent, Bundle probe, String arch, String glibc, String jdk) {
+public record AgentRuntime(Bundle agent, String probeDigest, Supplier<Bundle> probe) {
 
   /**
    * An archive that is uploaded to each node once, to /var/lib/groundwork/KIND/DIGEST.

@@ -33,6 +33,8 @@ final class ClassDataArchive {
           "-Xms24m",
           "-Xmx256m",
           "-Xss512k",
+          // The node's only UTF-8 locale may be that of any language.
+          "-Duser.language=en",
           "-Dfile.encoding=UTF-8");
   private final Path java;
   private final Program program;

@@ -1,5 +1,8 @@
 package io.groundwork.controller.runtime;
 
+import io.groundwork.controller.platform.JdkPrograms;
+import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The agent's runtime that a release brings along, so that the first run need not link one. Linking
  * takes half a minute on a small machine.
+ *
+ * @param jdk the JDK that it was linked from, for messages
  */
-final class ReleaseRuntime {
-  private ReleaseRuntime() {}
+record ReleaseRuntime(AgentRuntime runtime, String jdk, ProgramRequirements requirements) {
 
   /**
    * Builds it for a release.
@@ -19,12 +23,15 @@ final class ReleaseRuntime {
    */
   public static void main(String[] arguments) throws IOException {
     Path programs = Path.of(arguments[1]).toAbsolutePath();
-    Path directory = Files.createDirectories(directory(programs));
-    new RuntimeBuilder(
-            RuntimeJdk.at(Path.of(arguments[0])),
-            programs.resolve("groundwork-agent.jar"),
-            programs.resolve("groundwork-probe.jar"))
-        .build(directory);
+    Path directory = Files.createDirectories(programs.resolve("runtime"));
+    RuntimeJdk jdk = RuntimeJdk.at(Path.of(arguments[0]));
+    RuntimeBuilder builder = new RuntimeBuilder(jdk, programs);
+    builder.buildAgent(directory);
+    Bundle probe = builder.buildProbe(directory);
+    new RuntimeRecord(directory)
+        .set("jdk", jdk.version())
+        .set("requirements", JdkPrograms.requirements(jdk.home()).orElseThrow().text())
+        .write(probe);
   }
 
   /**
@@ -32,11 +39,15 @@ final class ReleaseRuntime {
    *
    * @param programs the directory with the agent
    */
-  static @Nullable AgentRuntime find(Path programs) throws IOException {
-    return new RuntimeRecord(directory(programs)).read();
-  }
-
-  private static Path directory(Path programs) {
-    return programs.resolve("runtime");
+  static @Nullable ReleaseRuntime find(Path programs) throws IOException {
+    RuntimeRecord record = new RuntimeRecord(programs.resolve("runtime"));
+    Bundle agent = record.bundle("agent");
+    Bundle probe = record.bundle("probe");
+    return agent == null || probe == null
+        ? null
+        : new ReleaseRuntime(
+            new AgentRuntime(agent, probe.digest(), () -> probe),
+            record.get("jdk"),
+            ProgramRequirements.parse(record.get("requirements")));
   }
 }

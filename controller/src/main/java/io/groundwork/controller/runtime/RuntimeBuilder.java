@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,42 +22,53 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
-/** Builds a runtime: links the image, adds the agent and the probe, and packs both. */
+/** Builds a runtime: first the image with the agent, and later the probe for that image. */
 final class RuntimeBuilder {
   /** Must be increased whenever the build steps change, so that old bundles are not reused. */
-  static final int RECIPE = 1;
+  static final int RECIPE = 2;
 
   private final RuntimeJdk jdk;
-  private final Path agentJar;
-  private final Path probeJar;
+  private final Path programs;
 
-  RuntimeBuilder(RuntimeJdk jdk, Path agentJar, Path probeJar) {
+  /**
+   * @param programs the directory with the jars of the agent and the probe
+   */
+  RuntimeBuilder(RuntimeJdk jdk, Path programs) {
     this.jdk = jdk;
-    this.agentJar = agentJar;
-    this.probeJar = probeJar;
+    this.programs = programs;
   }
 
-  /** Builds the runtime in an empty directory. Its record is written last. */
-  void build(Path into) throws IOException {
+  /** Builds the agent in an empty directory. The image stays there until the probe is built. */
+  void buildAgent(Path into) throws IOException {
+    Path image = into.resolve("image");
+    RuntimeImage.create(jdk, image).install(Program.AGENT, jar(Program.AGENT), image);
+    new RuntimeRecord(into)
+        .set("probe.digest", digest(Program.PROBE))
+        .write(pack("agent", digest(Program.AGENT), image, into));
+  }
+
+  /** Adds the probe to the directory with the agent. */
+  Bundle buildProbe(Path into) throws IOException {
     Path image = into.resolve("image");
     Path probe = into.resolve("probe");
-    RuntimeImage runtimeImage = RuntimeImage.create(jdk, image);
-    runtimeImage.install(Program.PROBE, probeJar, probe);
-    runtimeImage.install(Program.AGENT, agentJar, image);
-    String glibc = GlibcRequirement.of(List.of(image.resolve("lib"), image.resolve("bin")));
-    String from = "recipe " + RECIPE + " " + jdk.version() + " " + jdk.arch();
-    String agentDigest = Sha256.of(from + " agent " + Sha256.of(agentJar));
-    String probeDigest = Sha256.of(from + " probe " + Sha256.of(probeJar));
-    AgentRuntime runtime =
-        new AgentRuntime(
-            pack("agent", agentDigest, image, into),
-            pack("probe", probeDigest, probe, into),
-            jdk.arch(),
-            glibc,
-            jdk.version());
+    RuntimeImage.delete(probe);
+    RuntimeImage.at(image).install(Program.PROBE, jar(Program.PROBE), probe);
+    RuntimeRecord record = new RuntimeRecord(into);
+    Bundle bundle = pack("probe", record.get("probe.digest"), probe, into);
+    record.write(bundle);
     RuntimeImage.delete(image);
     RuntimeImage.delete(probe);
-    new RuntimeRecord(into).write(runtime);
+    return bundle;
+  }
+
+  private Path jar(Program program) {
+    return programs.resolve(program.jar);
+  }
+
+  private String digest(Program program) throws IOException {
+    // Builds of one JDK version with and without jlink give different images.
+    String release = Sha256.of(jdk.home().resolve("release"));
+    return Sha256.of(RECIPE + " " + release + " " + program.kind + " " + Sha256.of(jar(program)));
   }
 
   private static Bundle pack(String kind, String digest, Path directory, Path into)
@@ -103,6 +115,11 @@ final class RuntimeBuilder {
       return unpacked;
     }
 
+    /** Reads the mode, because nothing counts as executable on a disk mounted with noexec. */
+    private static boolean isProgram(Path file) throws IOException {
+      return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
+    }
+
     private static long add(TarArchiveOutputStream tar, Path directory, Path file)
         throws IOException {
       String name = directory.relativize(file).toString();
@@ -113,7 +130,7 @@ final class RuntimeBuilder {
       } else {
         boolean isDirectory = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
         entry = new TarArchiveEntry(isDirectory ? name + "/" : name);
-        entry.setMode(isDirectory || Files.isExecutable(file) ? 0755 : 0644);
+        entry.setMode(isDirectory || isProgram(file) ? 0755 : 0644);
         entry.setSize(isDirectory ? 0 : Files.size(file));
       }
       entry.setModTime(Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS));

@@ -1,24 +1,21 @@
 package io.groundwork.controller.runtime;
 
+import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import io.groundwork.controller.runtime.RuntimeBuilder.Sha256;
+import io.groundwork.controller.runtime.RuntimeImage.Program;
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
-import io.groundwork.inventory.Host;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,56 +23,60 @@ import org.jspecify.annotations.Nullable;
  * Provides runtimes from the controller's cache, and builds missing ones. A lookup reads a few file
  * attributes and one small file. A build takes seconds and happens once, under a lock.
  */
-public final class RuntimeCache implements RuntimeProvider {
+public final class RuntimeCache {
   private final Path cache;
   private final Path programs;
-  private final Function<Host, Path> jdkOf;
-  private final Map<Path, AgentRuntime> known = new ConcurrentHashMap<>();
+  private final Consumer<String> notices;
 
   /**
    * @param cache the controller's cache directory
    * @param programs the directory with groundwork-agent.jar and groundwork-probe.jar
-   * @param jdkOf returns the home of the JDK from which a host's runtime is linked
+   * @param notices receives a line for the user before a build
    */
-  public RuntimeCache(Path cache, Path programs, Function<Host, Path> jdkOf) {
+  public RuntimeCache(Path cache, Path programs, Consumer<String> notices) {
     this.cache = cache.resolve("runtime");
     this.programs = programs;
-    this.jdkOf = jdkOf;
+    this.notices = notices;
   }
 
-  @Override
-  public AgentRuntime of(Host host) {
-    Path jdk;
-    synchronized (known) {
-      jdk = jdkOf.apply(host);
-    }
-    return known.computeIfAbsent(jdk, this::find);
-  }
-
-  private AgentRuntime find(Path jdkHome) {
-    Path agentJar = programs.resolve("groundwork-agent.jar");
-    Path probeJar = programs.resolve("groundwork-probe.jar");
+  /** Returns the runtime that came with this release; null in a checkout. */
+  @Nullable ReleaseRuntime release() {
     try {
-      AgentRuntime brought =
-          jdkHome.equals(Path.of(System.getProperty("java.home")))
-              ? ReleaseRuntime.find(programs)
-              : null;
-      if (brought != null) {
-        return brought;
-      }
-      String inputs =
-          RuntimeBuilder.RECIPE
-              + state(jdkHome.resolve("release"))
-              + state(agentJar)
-              + state(probeJar);
-      Path directory = cache.resolve(Sha256.of(inputs).substring(0, 16));
-      AgentRuntime there = new RuntimeRecord(directory).read();
-      return there != null ? there : build(directory, jdkHome, agentJar, probeJar);
+      return ReleaseRuntime.find(programs);
     } catch (IOException e) {
       throw new RuntimeBuildException(
-          "the agent's runtime cannot be built in " + cache + ": " + e,
-          "Check its disk and permissions, or set XDG_CACHE_HOME to another directory.");
+          "the agent's runtime in " + programs + " cannot be read: " + e,
+          "Install Groundwork again.");
     }
+  }
+
+  /** Returns the runtime of a JDK if it is built already. */
+  @Nullable AgentRuntime find(Path jdkHome) {
+    try {
+      return Files.exists(jdkHome.resolve("release")) ? read(directory(jdkHome), jdkHome) : null;
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Returns the runtime of a JDK, and builds its agent if necessary. */
+  AgentRuntime of(Path jdkHome) {
+    AgentRuntime there = find(jdkHome);
+    try {
+      return there != null ? there : CacheLock.holding(cache, "lock", () -> buildAgent(jdkHome));
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Returns the directory for the runtime of a JDK. */
+  Path directory(Path jdkHome) throws IOException {
+    String inputs =
+        RuntimeBuilder.RECIPE
+            + state(jdkHome.resolve("release"))
+            + state(programs.resolve(Program.AGENT.jar))
+            + state(programs.resolve(Program.PROBE.jar));
+    return cache.resolve(Sha256.of(inputs).substring(0, 16));
   }
 
   /** Returns the attributes that reveal a changed file without reading it. */
@@ -84,34 +85,55 @@ public final class RuntimeCache implements RuntimeProvider {
     return "|" + file.toAbsolutePath() + " " + now.size() + " " + now.lastModifiedTime().toMillis();
   }
 
-  private AgentRuntime build(Path directory, Path jdkHome, Path agentJar, Path probeJar)
-      throws IOException {
-    Files.createDirectories(cache);
-    try (FileChannel channel =
-            FileChannel.open(
-                cache.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.lock()) {
-      AgentRuntime there = new RuntimeRecord(directory).read();
-      if (there == null) {
-        Path building = cache.resolve("building");
-        RuntimeImage.delete(building);
-        RuntimeImage.delete(directory);
-        Files.createDirectories(building);
-        new RuntimeCacheCleanup(cache).run();
-        new RuntimeBuilder(RuntimeJdk.at(jdkHome), agentJar, probeJar).build(building);
-        Files.move(building, directory, StandardCopyOption.ATOMIC_MOVE);
-        there = new RuntimeRecord(directory).read();
-      }
-      lock.release();
-      return requireBuilt(there);
+  private @Nullable AgentRuntime read(Path directory, Path jdkHome) throws IOException {
+    RuntimeRecord record = new RuntimeRecord(directory);
+    Bundle agent = record.bundle("agent");
+    return agent == null
+        ? null
+        : new AgentRuntime(agent, record.get("probe.digest"), () -> probe(directory, jdkHome));
+  }
+
+  private AgentRuntime buildAgent(Path jdkHome) throws IOException {
+    Path directory = directory(jdkHome);
+    if (new RuntimeRecord(directory).bundle("agent") == null) {
+      RuntimeJdk jdk = RuntimeJdk.at(jdkHome);
+      notices.accept("building the agent's Java runtime from " + jdk.version() + " (once) ...");
+      Path building = cache.resolve("building");
+      RuntimeImage.delete(building);
+      RuntimeImage.delete(directory);
+      Files.createDirectories(building);
+      new RuntimeCacheCleanup(cache).run();
+      new RuntimeBuilder(jdk, programs).buildAgent(building);
+      Files.move(building, directory, StandardCopyOption.ATOMIC_MOVE);
+    }
+    return Objects.requireNonNull(read(directory, jdkHome));
+  }
+
+  private Bundle probe(Path directory, Path jdkHome) {
+    try {
+      Bundle there = new RuntimeRecord(directory).bundle("probe");
+      // With a lock of its own, so that the agent of another JDK does not wait for it.
+      return there != null
+          ? there
+          : CacheLock.holding(cache, "probe-lock", () -> buildProbe(directory, jdkHome));
+    } catch (IOException e) {
+      throw failure(e);
     }
   }
 
-  private static AgentRuntime requireBuilt(@Nullable AgentRuntime runtime) {
-    if (runtime == null) {
-      throw new IllegalStateException("the runtime is missing after its build");
+  private Bundle buildProbe(Path directory, Path jdkHome) throws IOException {
+    Bundle there = new RuntimeRecord(directory).bundle("probe");
+    if (there != null) {
+      return there;
     }
-    return runtime;
+    notices.accept("building the probe that checks Kafka and ZooKeeper (once) ...");
+    return new RuntimeBuilder(RuntimeJdk.at(jdkHome), programs).buildProbe(directory);
+  }
+
+  private RuntimeBuildException failure(IOException e) {
+    return new RuntimeBuildException(
+        "the agent's runtime cannot be built in " + cache + ": " + e,
+        "Check its disk and permissions, or set XDG_CACHE_HOME to another directory.");
   }
 
   /**
@@ -148,7 +170,7 @@ public final class RuntimeCache implements RuntimeProvider {
       List<CachedRuntime> all = new ArrayList<>();
       try (Stream<Path> entries = Files.list(cache)) {
         for (Path entry : entries.toList()) {
-          Path record = entry.resolve("runtime.properties");
+          Path record = entry.resolve(RuntimeRecord.FILE);
           if (Files.isRegularFile(record)) {
             all.add(new CachedRuntime(entry, Files.getLastModifiedTime(record).toInstant()));
           }

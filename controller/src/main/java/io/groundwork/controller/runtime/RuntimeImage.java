@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Links the runtime image, and installs programs with their class-data archives. */
@@ -23,6 +26,9 @@ final class RuntimeImage {
   private static final String MODULES =
       "java.base,java.logging,java.management,java.naming,java.security.jgss,java.security.sasl,"
           + "java.xml,jdk.crypto.ec,jdk.unsupported";
+
+  /** Large files of a JDK that the agent does not read. */
+  private static final Pattern UNUSED = Pattern.compile("src\\.zip|ct\\.sym|classes_.*\\.jsa");
 
   /** A program that runs on the image. */
   enum Program {
@@ -51,31 +57,42 @@ final class RuntimeImage {
     this.runsHere = runsHere;
   }
 
-  Path home() {
-    return home;
-  }
-
   /** Creates an image in a new directory. */
   static RuntimeImage create(RuntimeJdk jdk, Path home) throws IOException {
-    if (jdk.runsHere()) {
+    if (Files.exists(jdk.home().resolve("bin/jlink")) && runsHere(jdk.home())) {
       link(jdk, home);
     } else {
       copy(jdk, home);
     }
     stamp(home);
-    return new RuntimeImage(home, jdk.runsHere());
+    return at(home);
+  }
+
+  /** Returns the image in a directory. */
+  static RuntimeImage at(Path home) {
+    return new RuntimeImage(home, runsHere(home));
+  }
+
+  /** Tries a JVM, which may be for another processor or a newer C library than this machine's. */
+  private static boolean runsHere(Path home) {
+    try {
+      JdkTools.run(home, List.of(home.resolve("bin/java").toString(), "-Xmx32m", "-version"));
+      return true;
+    } catch (IOException | RuntimeBuildException e) {
+      return false;
+    }
   }
 
   /**
-   * Copies the runtime of a JDK for another machine, with all modules. Its own jlink does not run
-   * here, and that of the controller, if there is one, links only its own version.
+   * Copies the runtime of a JDK, with all modules. It has no jlink that runs here, and that of the
+   * controller, if there is one, links only its own version.
    */
   private static void copy(RuntimeJdk jdk, Path home) throws IOException {
     Files.createDirectories(home.resolve("bin"));
     for (String part : List.of("bin/java", "conf", "lib", "release")) {
       try (Stream<Path> files = Files.walk(jdk.home().resolve(part))) {
         for (Path file : (Iterable<Path>) files::iterator) {
-          if (!file.endsWith("src.zip") && !file.endsWith("ct.sym")) {
+          if (!UNUSED.matcher(String.valueOf(file.getFileName())).matches()) {
             Files.copy(file, home.resolve(jdk.home().relativize(file)), LinkOption.NOFOLLOW_LINKS);
           }
         }
@@ -141,6 +158,13 @@ final class RuntimeImage {
   static final class JdkTools {
     private static final long LIMIT_SECONDS = 300;
     private static final int TAIL = 2000;
+    private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
+    static {
+      // The probe is built in the background, and a run may end before it.
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> RUNNING.forEach(Process::destroyForcibly)));
+    }
 
     private JdkTools() {}
 
@@ -157,6 +181,7 @@ final class RuntimeImage {
               .redirectErrorStream(true)
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
               .start();
+      RUNNING.add(process);
       try (InputStream out = process.getInputStream()) {
         String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
         if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
@@ -170,6 +195,7 @@ final class RuntimeImage {
         throw new IOException("interrupted", e);
       } finally {
         process.destroyForcibly();
+        RUNNING.remove(process);
       }
     }
   }

@@ -2,83 +2,67 @@ package io.groundwork.controller.runtime;
 
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.nio.file.StandardCopyOption;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** The description of a runtime in the cache, stored next to its archives as key=value lines. */
+/**
+ * The description of a runtime, stored next to its archives. A bundle is added after its archive is
+ * complete.
+ */
 final class RuntimeRecord {
+  static final String FILE = "runtime.properties";
   private final Path directory;
+  private final Properties fields = new Properties();
 
-  RuntimeRecord(Path directory) {
+  /** Reads the record in a directory. It is empty if there is none. */
+  RuntimeRecord(Path directory) throws IOException {
     this.directory = directory;
-  }
-
-  /** Reads the runtime. Returns null if there is none, or it is incomplete. */
-  @Nullable AgentRuntime read() throws IOException {
-    Map<String, String> fields = new HashMap<>();
-    try {
-      for (String line : Files.readAllLines(file())) {
-        int equals = line.indexOf('=');
-        fields.put(line.substring(0, Math.max(0, equals)), line.substring(equals + 1));
-      }
+    try (Reader in = Files.newBufferedReader(directory.resolve(FILE))) {
+      fields.load(in);
     } catch (NoSuchFileException e) {
-      return null;
+      // The runtime is not built yet.
     }
-    Bundle agent = bundle(fields, "agent");
-    Bundle probe = bundle(fields, "probe");
-    if (agent == null || probe == null) {
-      return null;
-    }
-    return new AgentRuntime(
-        agent,
-        probe,
-        fields.getOrDefault("arch", ""),
-        fields.getOrDefault("glibc", ""),
-        fields.getOrDefault("jdk", ""));
   }
 
-  private @Nullable Bundle bundle(Map<String, String> fields, String kind) {
-    String digest = fields.get(kind + ".digest");
-    String sha256 = fields.get(kind + ".sha256");
-    String size = fields.get(kind + ".size");
-    String unpacked = fields.get(kind + ".unpacked");
-    Path tarball = directory.resolve(kind + ".tar.gz");
-    if (digest == null || sha256 == null || size == null || unpacked == null) {
-      return null;
+  /** Returns the agent or the probe; null if it is not built. */
+  @Nullable Bundle bundle(String kind) {
+    String sha256 = fields.getProperty(kind + ".sha256");
+    return sha256 == null
+        ? null
+        : new Bundle(
+            kind,
+            get(kind + ".digest"),
+            directory.resolve(kind + ".tar.gz"),
+            sha256,
+            Long.parseLong(get(kind + ".size")),
+            Long.parseLong(get(kind + ".unpacked")));
+  }
+
+  String get(String key) {
+    return fields.getProperty(key, "");
+  }
+
+  RuntimeRecord set(String key, String value) {
+    fields.setProperty(key, value);
+    return this;
+  }
+
+  /** Adds a bundle and replaces the file in one step, because other runs read it without a lock. */
+  void write(Bundle bundle) throws IOException {
+    set(bundle.kind() + ".digest", bundle.digest());
+    set(bundle.kind() + ".sha256", bundle.sha256());
+    set(bundle.kind() + ".size", Long.toString(bundle.size()));
+    set(bundle.kind() + ".unpacked", Long.toString(bundle.unpacked()));
+    Path next = directory.resolve(FILE + ".new");
+    try (Writer out = Files.newBufferedWriter(next)) {
+      fields.store(out, null);
     }
-    return new Bundle(
-        kind, digest, tarball, sha256, Long.parseLong(size), Long.parseLong(unpacked));
-  }
-
-  /**
-   * Writes the record. This must be the last step of a build, because an existing record means that
-   * the runtime is complete.
-   */
-  void write(AgentRuntime runtime) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (Bundle bundle : List.of(runtime.agent(), runtime.probe())) {
-      line(text, bundle.kind() + ".digest", bundle.digest());
-      line(text, bundle.kind() + ".sha256", bundle.sha256());
-      line(text, bundle.kind() + ".size", Long.toString(bundle.size()));
-      line(text, bundle.kind() + ".unpacked", Long.toString(bundle.unpacked()));
-    }
-    line(text, "arch", runtime.arch());
-    line(text, "glibc", runtime.glibc());
-    line(text, "jdk", runtime.jdk());
-    Files.write(file(), text.toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void line(StringBuilder text, String key, String value) {
-    text.append(key).append('=').append(value.replace('\n', ' ')).append('\n');
-  }
-
-  private Path file() {
-    return directory.resolve("runtime.properties");
+    Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -13,6 +13,11 @@ public class SessionException extends FailureException {
     this(host, what, why, nextStep, ExitCodes.UNREACHABLE);
   }
 
+  /** Reports another failure as the reason why a host cannot be used. */
+  public SessionException(String host, FailureException cause) {
+    this(host, cause.what(), cause.why(), cause.nextStep(), cause.failure().exitCode());
+  }
+
   SessionException(String host, String what, String why, String nextStep, int exitCode) {
     super(new Event.Failed(host, what, why, nextStep, exitCode));
     this.host = host;

@@ -6,116 +6,167 @@ import io.groundwork.controller.report.Event.TimeSpent;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.runtime.AgentRuntime;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
+import io.groundwork.controller.runtime.RuntimeProvider;
+import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
 import io.groundwork.controller.session.AgentChannel;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Secret;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import net.schmizz.sshj.connection.channel.OpenFailException;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the agent over an SSH connection, and uploads it first if the node does not have it. */
+/**
+ * Starts the agent over an SSH connection. A node that has the first choice of runtime starts it
+ * with the first command. Any other node describes itself, and gets a runtime that fits.
+ */
 final class AgentStarter {
   // sudo sometimes waits for a slow directory service, and a JVM on a loaded node takes seconds to
   // start.
   static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final String PREPARING = "preparing the Java runtime for the agent";
   private final SshConnection connection;
   private final Host host;
-  private final AgentRuntime runtime;
+  private final RuntimeProvider runtimes;
   private final EventSink events;
   private final @Nullable Secret password;
   private final Duration limit;
   private RootAccess rootAccess;
 
   /**
-   * @param events receives what is uploaded, and how long that took
+   * A running agent.
+   *
+   * @param channel its streams, after its preamble
+   */
+  record StartedAgent(AgentChannel channel, AgentRuntime runtime) {}
+
+  /**
+   * @param events receives what is built and uploaded, and how long that took
    * @param limit how long the node may take to answer after the login
    */
   AgentStarter(
-      SshConnection connection, Host host, AgentRuntime runtime, EventSink events, Duration limit) {
+      SshConnection connection,
+      Host host,
+      RuntimeProvider runtimes,
+      EventSink events,
+      Duration limit) {
     this.connection = connection;
     this.host = host;
-    this.runtime = runtime;
+    this.runtimes = runtimes;
     this.events = events;
     this.limit = limit;
     this.password = host.sudo().password();
     this.rootAccess = RootAccess.root(connection.sshTarget().user(), password != null);
   }
 
-  /**
-   * Starts the agent.
-   *
-   * @return the agent's streams, after its preamble
-   */
-  AgentChannel run() throws IOException {
-    Outcome first = startOnTerminalIfNeeded();
-    if (first.channel != null) {
-      return first.channel;
+  /** Starts the agent. */
+  StartedAgent run() throws IOException {
+    AgentRuntime first = runtimes.firstChoice(host);
+    Outcome outcome = startOnTerminalIfNeeded(first);
+    if (outcome.channel != null && first != null) {
+      return new StartedAgent(outcome.channel, first);
     }
-    if (first.report != null) {
-      checkAndUpload(first.report);
+    AgentRuntime runtime = choose(checked(outcome));
+    if (first == null || !runtime.agent().equals(first.agent())) {
+      outcome = start(runtime);
     }
-    Outcome second = start();
-    if (second.report != null) {
-      NodeRequirements.check(host.name(), second.report, runtime);
+    // Without findmnt, a node shows only after the first upload that its /var is mounted noexec.
+    Set<String> tried = new HashSet<>();
+    while (outcome.channel == null) {
+      NodeReport report = checked(outcome);
+      if (!tried.add(report.home().path())) {
+        throw missingError(report);
+      }
+      NodeRequirements.checkSpace(host.name(), report, runtime);
+      upload(connection, runtime.agent(), report.home().path());
+      outcome = start(runtime);
     }
-    if (second.channel == null) {
-      throw new SessionException(
-          host.name(),
-          "agent did not start",
-          "it was uploaded to /var/lib/groundwork, but is missing there",
-          "Check whether another program deletes files in that directory.");
-    }
-    return second.channel;
+    return new StartedAgent(outcome.channel, runtime);
   }
 
-  private Outcome startOnTerminalIfNeeded() throws IOException {
+  private NodeReport checked(Outcome outcome) {
+    NodeReport report = Objects.requireNonNull(outcome.report);
+    NodeRequirements.check(host.name(), report);
+    return report;
+  }
+
+  private AgentRuntime choose(NodeReport report) {
+    events.add(new Event.HostActivity(host.name(), PREPARING));
+    long began = System.nanoTime();
+    AgentRuntime runtime = runtimes.of(host, report.platform());
+    spent(TimeSpent.Kind.PREPARE, PREPARING, 0, began);
+    events.add(new Event.HostActivity(host.name(), "starting the agent"));
+    return runtime;
+  }
+
+  private SessionException missingError(NodeReport report) {
+    return new SessionException(
+        host.name(),
+        "agent did not start",
+        "it was uploaded to " + report.home().path() + ", but is missing there",
+        "Check whether another program deletes files in that directory.");
+  }
+
+  private Outcome startOnTerminalIfNeeded(@Nullable AgentRuntime runtime) throws IOException {
     try {
-      return start();
+      return start(runtime);
     } catch (RootFailure e) {
       if (!e.wantsTerminal()) {
         throw e;
       }
       rootAccess = rootAccess.onTerminal();
-      return start();
+      return start(runtime);
     }
-  }
-
-  private void checkAndUpload(NodeReport report) throws IOException {
-    NodeRequirements.check(host.name(), report, runtime);
-    upload("the agent", runtime.agent());
   }
 
   /**
-   * Uploads the probe to the node while the agent is running.
+   * Builds the probe if necessary, and uploads it to the node while the agent is running.
    *
-   * @throws SessionException if the upload fails
+   * @param connect opens another connection, for an sshd with MaxSessions 1
+   * @throws SessionException if that fails
    */
-  void uploadProbe() {
+  void uploadProbe(AgentRuntime runtime, Supplier<SshConnection> connect) {
     try {
-      upload("the probe", runtime.probe());
+      Bundle probe = runtime.probe().get();
+      try {
+        upload(connection, probe, BootstrapScripts.HOME);
+      } catch (OpenFailException e) {
+        try (SshConnection second = connect.get()) {
+          upload(second, probe, BootstrapScripts.HOME);
+        }
+      }
     } catch (IOException e) {
       throw SshErrors.lost(host.name(), "uploading the probe", e);
+    } catch (RuntimeBuildException e) {
+      throw new SessionException(host.name(), e);
     }
   }
 
-  private void upload(String what, Bundle bundle) throws IOException {
-    events.add(new Event.HostActivity(host.name(), "uploading " + what));
+  private void upload(SshConnection over, Bundle bundle, String home) throws IOException {
+    events.add(new Event.HostActivity(host.name(), "uploading the " + bundle.kind()));
     long began = System.nanoTime();
-    new BundleUpload(connection, rootAccess, password).upload(bundle);
-    long millis = (System.nanoTime() - began) / 1_000_000;
-    long bytes = Files.size(bundle.tarball());
-    events.add(new TimeSpent(host.name(), TimeSpent.Kind.TRANSFER, "", what, bytes, millis));
+    new BundleUpload(over, rootAccess, password).upload(bundle, home);
+    spent(TimeSpent.Kind.TRANSFER, "the " + bundle.kind(), bundle.size(), began);
   }
 
-  private Outcome start() throws IOException {
+  private void spent(TimeSpent.Kind kind, String what, long bytes, long began) {
+    long millis = (System.nanoTime() - began) / 1_000_000;
+    events.add(new TimeSpent(host.name(), kind, "", what, bytes, millis));
+  }
+
+  /** Starts a runtime; without one, the node only describes itself. */
+  private Outcome start(@Nullable AgentRuntime runtime) throws IOException {
     var script =
-        BootstrapScripts.start(
-            runtime.agent().digest(), runtime.probe().digest(), rootAccess.terminal());
+        runtime == null
+            ? BootstrapScripts.start("none", "none", rootAccess.terminal())
+            : BootstrapScripts.start(
+                runtime.agent().digest(), runtime.probeDigest(), rootAccess.terminal());
     try (ConnectionDeadline deadline = new ConnectionDeadline(limit, connection::forceClose)) {
       return start(script, deadline);
     }
@@ -158,74 +209,4 @@ final class AgentStarter {
   }
 
   private record Outcome(@Nullable AgentChannel channel, @Nullable NodeReport report) {}
-
-  /**
-   * Uploads a bundle to a node. As root, it writes to a staging directory that only root can write,
-   * verifies the digest there, unpacks, syncs to disk, and renames. The next upload removes what an
-   * interrupted one has left.
-   */
-  private static final class BundleUpload {
-    // A slow connection still transfers 20 MB in this time. A slower one is not usable.
-    private static final Duration LIMIT = Duration.ofMinutes(10);
-    private static final int CHUNK = 256 * 1024;
-
-    private final SshConnection connection;
-    private final RootAccess rootAccess;
-    private final @Nullable Secret password;
-
-    BundleUpload(SshConnection connection, RootAccess rootAccess, @Nullable Secret password) {
-      this.connection = connection;
-      this.rootAccess = rootAccess;
-      this.password = password;
-    }
-
-    /**
-     * Uploads and installs the bundle.
-     *
-     * @throws SessionException if that fails; nothing is left behind
-     */
-    void upload(Bundle bundle) throws IOException {
-      var script = BootstrapScripts.deliver(bundle, rootAccess.terminal());
-      try (ConnectionDeadline ignored = new ConnectionDeadline(LIMIT, connection::forceClose);
-          RootProcess process = RootProcess.start(connection, rootAccess, password, script)) {
-        process.awaitMarker(BootstrapScripts.READY, BootstrapScripts.READY_TTY);
-        boolean sent = send(bundle, process.in());
-        String mark = process.awaitMarker(BootstrapScripts.DONE, BootstrapScripts.FAILED);
-        if (!mark.equals(BootstrapScripts.DONE) || !sent) {
-          throw refused(bundle, process.line());
-        }
-      }
-    }
-
-    /**
-     * Sends the data. Returns false if the node stops reading: it has already sent the reason,
-     * which the caller reads.
-     */
-    private boolean send(Bundle bundle, OutputStream in) throws IOException {
-      byte[] chunk = new byte[CHUNK];
-      try (InputStream file = Files.newInputStream(bundle.tarball())) {
-        int n;
-        while ((n = file.read(chunk)) > 0) {
-          try {
-            in.write(chunk, 0, n);
-          } catch (IOException e) {
-            if (!connection.isAlive()) {
-              throw e;
-            }
-            return false;
-          }
-        }
-      }
-      in.flush();
-      return true;
-    }
-
-    private SessionException refused(Bundle bundle, String why) {
-      return new SessionException(
-          connection.sshTarget().host(),
-          "upload failed",
-          "the " + bundle.kind() + " was uploaded, but not installed: " + NodeText.clean(why),
-          "Run the command again. If it still fails, check /var/lib/groundwork on the node.");
-    }
-  }
 }

@@ -28,33 +28,70 @@ final class BootstrapScripts {
   /** Starts the line with the reason why the upload was not installed. */
   static final String FAILED = "GROUNDWORK-FAILED ";
 
-  // $1 agent digest, $2 probe digest, $3 tty or notty
+  /** Printed before the agent starts on a node where fapolicyd runs. */
+  static final String FAPOLICYD = "GROUNDWORK-FAPOLICYD";
+
+  /** Groundwork's directory on a node. */
+  static final String HOME = "/var/lib/groundwork";
+
+  /** The directory with the agent on a node whose /var/lib is mounted noexec. */
+  static final String EXEC_HOME = "/opt/groundwork";
+
+  /** The libraries that JDKs need besides glibc. */
+  private static final String LIBRARIES = "libz.so.1 libstdc++.so.6 libgcc_s.so.1";
+
+  // $1 agent digest, $2 probe digest, $3 tty or notty.
+  // Java encodes file names and arguments by the locale, and CentOS 7 has no C.UTF-8. Below /opt,
+  // nothing is started that another user could have put there.
   private static final String START =
       """
-      PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH;
-      LC_ALL=C.UTF-8; export LC_ALL; unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS;
-      b=/var/lib/groundwork; a=$b/agent/$1; p=$b/probe/$2;
-      if [ -x "$a/bin/java" ] && cd "$a"; then
-        if [ "$3" = tty ]; then stty raw -echo; exec bin/java @agent.args "$1" "$2" 2>/dev/null; fi;
-        exec bin/java @agent.args "$1" "$2";
+      PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH; LC_ALL=C; export LC_ALL; umask 022;
+      unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS;
+      is() { if [ "$@" ]; then echo yes; else echo no; fi; };
+      near() { d=$1; until [ -d "$d" ]; do d=${d%/*}; d=${d:-/}; done; };
+      noexec() { near "$1"; findmnt -n -o OPTIONS -T "$d" 2>/dev/null | tail -n 1 | grep -qw noexec; };
+      b=/var/lib/groundwork; a=$b/agent/$1; p=$b/probe/$2; x=no; own=yes;
+      if [ -x "$a/bin/java" ]; then :; elif [ -f "$a/bin/java" ] || noexec "$a"; then
+        b=@EXEC_HOME; a=$b/agent/$1; noexec "$a" && x=yes;
+        for o in /opt "$b"; do if [ -e "$o" ]; then [ -O "$o" ] || own=no; fi; done;
+      fi;
+      if [ "$own" = yes ] && [ -x "$a/bin/java" ] && cd "$a"; then
+        u=C.UTF-8;
+        if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then :; else
+          l=$(locale -a 2>/dev/null | grep -aiE "[.]utf-?8$");
+          u=$({ echo "$l" | grep -aE "^(C|en_US)[.]"; echo "$l"; } | head -n 1); u=${u:-C.UTF-8};
+        fi;
+        if [ -s /run/fapolicyd.pid ]; then echo GROUNDWORK-FAPOLICYD; fi;
+        if [ "$3" = tty ]; then stty raw -echo; exec 2>/dev/null; fi;
+        exec env LC_ALL="$u" bin/java @agent.args "$1" "$2";
       fi;
       has() { if command -v "$1" >/dev/null 2>&1; then echo yes; else echo no; fi; };
-      is() { if [ "$@" ]; then echo yes; else echo no; fi; };
-      d=$b; until [ -d "$d" ]; do d=${d%/*}; d=${d:-/}; done;
-      f=$(df -Pk "$d" 2>/dev/null | tail -n 1 | (read -r x x x k x; echo "$k"));
+      near "$b"; f=$(df -Pk "$d" 2>/dev/null | tail -n 1 | (read -r x x x k x; echo "$k"));
       l=$(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | head -n 1);
+      c=$(ldconfig -p 2>/dev/null | grep -E "[(]libc6,[^)]*64" | sed "s/.* => //";
+        ls -d /lib64/lib* /usr/lib64/lib* 2>/dev/null);
+      lib() { echo "$c" | grep -F "/$1" | head -n 1; };
+      m=; v=; s=$(lib libstdc++.so.6);
+      if [ -n "$(lib libc.so.6)" ]; then
+        for o in @LIBRARIES; do [ -n "$(lib "$o")" ] || m="$m $o"; done;
+      fi;
+      if [ -n "$s" ]; then v=$(grep -aoE "(GLIBCXX|CXXABI)_[0-9.]+" "$s" | sort -u); fi;
       echo "GROUNDWORK-NODE agent=$(is -f "$a/bin/java");probe=$(is -d "$p");arch=$(uname -m);\
-      free=$f;writable=$(is -w "$d");tar=$(has tar);gzip=$(has gzip);\
-      sha256sum=$(has sha256sum);head=$(has head);libc=$l";
-      """;
+      home=$b;noexec=$x;own=$own;free=$f;writable=$(is -w "$d");tar=$(has tar);gzip=$(has gzip);\
+      sha256sum=$(has sha256sum);head=$(has head);without=$m;cxx=$(echo $v);libc=$l";
+      """
+          .replace("@EXEC_HOME", EXEC_HOME)
+          .replace("@LIBRARIES", LIBRARIES);
 
-  // $1 agent or probe, $2 digest, $3 bytes, $4 SHA-256 of those, $5 tty or notty
+  // $1 agent or probe, $2 digest, $3 bytes, $4 SHA-256 of those, $5 tty or notty, $6 the directory
+  // to install in
   private static final String DELIVER =
       """
       PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH; LC_ALL=C; export LC_ALL; umask 077;
-      b=/var/lib/groundwork; s=$b/staging/deliver.$$;
+      b=$6; s=$b/staging/deliver.$$; h=/var/lib/groundwork;
       fail() { echo "GROUNDWORK-FAILED $*"; exit 1; };
-      mkdir -p "$b/staging" "$b/agent" "$b/probe" && chown 0:0 "$b" && chmod 0700 "$b" || exit 1;
+      (umask 022; mkdir -p "${b%/*}") && mkdir -p "$b/staging" "$b/$1" "$h/probe" || exit 1;
+      chown 0:0 "$b" "$h" && chmod 0700 "$b" "$h" || exit 1;
       for o in "$b"/staging/deliver.*; do
         if grep -qs groundwork "/proc/${o##*.}/cmdline"; then :; else rm -rf "$o"; fi;
       done;
@@ -84,14 +121,15 @@ final class BootstrapScripts {
     return sh(START, agentDigest, probeDigest, terminal ? "tty" : "notty");
   }
 
-  static List<String> deliver(Bundle bundle, boolean terminal) {
+  static List<String> deliver(Bundle bundle, String home, boolean terminal) {
     return sh(
         DELIVER,
         bundle.kind(),
         bundle.digest(),
         Long.toString(bundle.size()),
         bundle.sha256(),
-        terminal ? "tty" : "notty");
+        terminal ? "tty" : "notty",
+        home);
   }
 
   private static List<String> sh(String script, String... arguments) {

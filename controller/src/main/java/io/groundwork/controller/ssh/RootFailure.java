@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.controller.platform.Fapolicyd;
 import io.groundwork.controller.session.SessionException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -7,12 +8,15 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a command could not run as root, from the output of sudo and the shell. */
 final class RootFailure extends SessionException {
   private static final long serialVersionUID = 1L;
+  private static final int CANNOT_EXECUTE = 126;
   private static final String NEXT_SHELL =
       "Check the output of the node. A usual cause is a login shell that exits or prints text.";
   private static final String NEXT_NODE =
       "Fix what the node reports, then run the command again. If it rejects the login user, check"
           + " the user's login shell. If the files of the agent are damaged, remove"
           + " /var/lib/groundwork/agent on the node. The next run uploads the agent again.";
+  static final String NEXT_NOEXEC =
+      "Look for noexec in the output of sudo -l. Switch it off for the login user in the sudoers file: Defaults:USER !noexec";
   private final boolean wantsTerminal;
 
   private RootFailure(
@@ -60,6 +64,17 @@ final class RootFailure extends SessionException {
           "not enough space",
           NodeText.clean(log),
           "Free some space under /var/lib on the node, then run the command again.");
+    }
+    if (said.contains(BootstrapScripts.FAPOLICYD)) {
+      return of(
+          sshTarget,
+          "agent did not start",
+          "fapolicyd runs on the node, and blocks programs that no package has installed"
+              + quoted("", log.replace(BootstrapScripts.FAPOLICYD, "")),
+          Fapolicyd.NEXT_STEP);
+    }
+    if (exit != null && exit == CANNOT_EXECUTE && text.contains("env: permission denied")) {
+      return of(sshTarget, "agent cannot be run", "root's shell cannot run programs", NEXT_NOEXEC);
     }
     return of(
         sshTarget,

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import net.schmizz.sshj.connection.ConnectionException;
+import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session.Command;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ final class RootProcess implements AutoCloseable {
       throws IOException {
     SshTarget sshTarget = connection.sshTarget();
     Command command =
-        connection.exec(ShellQuoting.line(rootAccess.argv(argv)), rootAccess.terminal());
+        exec(connection, ShellQuoting.line(rootAccess.argv(argv)), rootAccess.terminal());
     CommandInput in = connection.input(command);
     SudoPromptResponder responder = null;
     InputStream err = command.getErrorStream();
@@ -61,6 +62,16 @@ final class RootProcess implements AutoCloseable {
       }
     }
     return new RootProcess(sshTarget, rootAccess, command, in, responder, err);
+  }
+
+  /** Tries twice, because for a moment sshd still counts a closed session against MaxSessions. */
+  private static Command exec(SshConnection connection, String line, boolean terminal)
+      throws IOException {
+    try {
+      return connection.exec(line, terminal);
+    } catch (OpenFailException e) {
+      return connection.exec(line, terminal);
+    }
   }
 
   InputStream out() {

@@ -51,12 +51,8 @@ public final class SshConnector implements Connector {
   public Session open(Host host) {
     SshConnection connection = timed(host, Kind.CONNECT, "connecting", () -> connect(host));
     try {
-      String preparing = "preparing the Java runtime for the agent";
-      events.add(new Event.HostActivity(host.name(), preparing));
-      AgentRuntime runtime = timed(host, Kind.PREPARE, preparing, () -> runtimes.of(host));
       events.add(new Event.HostActivity(host.name(), "starting the agent"));
-      return timed(
-          host, Kind.CONNECT, "starting the agent", () -> start(host, connection, runtime));
+      return timed(host, Kind.CONNECT, "starting the agent", () -> start(host, connection));
     } catch (IOException e) {
       connection.forceClose();
       throw SshErrors.lost(host.name(), "starting the agent", e);
@@ -66,11 +62,11 @@ public final class SshConnector implements Connector {
     }
   }
 
-  private Session start(Host host, SshConnection connection, AgentRuntime runtime)
-      throws IOException {
-    AgentStarter agentStarter = new AgentStarter(connection, host, runtime, events, startTimeout);
-    AgentChannel channel = agentStarter.run();
-    return sessions.create(host, channel, runtime, agentStarter::uploadProbe);
+  private Session start(Host host, SshConnection connection) throws IOException {
+    AgentStarter agentStarter = new AgentStarter(connection, host, runtimes, events, startTimeout);
+    AgentStarter.StartedAgent agent = agentStarter.run();
+    Runnable uploadProbe = () -> agentStarter.uploadProbe(agent.runtime(), () -> connect(host));
+    return sessions.create(host, agent.channel(), agent.runtime(), uploadProbe);
   }
 
   /** Work that may throw a checked exception. */
@@ -106,7 +102,7 @@ public final class SshConnector implements Connector {
      * Creates a session over the channel. The session closes the channel.
      *
      * @param runtime the started runtime; the agent's hello must contain its digest
-     * @param uploadProbe uploads the probe to the node over the same connection
+     * @param uploadProbe uploads the probe to the node
      */
     Session create(Host host, AgentChannel channel, AgentRuntime runtime, Runnable uploadProbe);
   }

@@ -70,9 +70,9 @@ abstract class SshConnectorScenario {
   SshConnector connector(AtomicReference<AgentChannel> opened) {
     Bundle agent = new Bundle("agent", "a1", directory.resolve("none"), "", 20 << 20, 60 << 20);
     Bundle probe = new Bundle("probe", "b1", directory.resolve("none"), "", 20 << 20, 60 << 20);
-    AgentRuntime runtime = new AgentRuntime(agent, probe, "x86_64", "2.34", "a JDK");
+    AgentRuntime runtime = new AgentRuntime(agent, probe.digest(), () -> probe);
     return new SshConnector(
-        host -> runtime,
+        new OneRuntime(runtime),
         (host, channel, started, bringProbe) -> {
           opened.set(channel);
           return null;

@@ -35,12 +35,11 @@ class SshConnectorTest extends SshConnectorScenario {
     assertThat(events)
         .filteredOn(Event.HostActivity.class::isInstance)
         .extracting("activity")
-        .containsExactly("preparing the Java runtime for the agent", "starting the agent");
+        .containsExactly("starting the agent");
     assertThat(events)
         .filteredOn(Event.TimeSpent.class::isInstance)
         .extracting("activity")
-        .containsExactly(
-            "connecting", "preparing the Java runtime for the agent", "starting the agent");
+        .containsExactly("connecting", "starting the agent");
   }
 
   @Test
@@ -179,36 +178,5 @@ class SshConnectorTest extends SshConnectorScenario {
       assertThat(channel.out().readNBytes(5)).isEqualTo("frame".getBytes(StandardCharsets.UTF_8));
       channel.connection().close();
     }
-  }
-
-  @Test
-  void anUnsupportedNodeReceivesNothing() {
-    report("arch=aarch64;free=9999999;writable=yes;libc=glibc 2.36");
-    assertThat(refusal(host("key: " + key)).why()).contains("aarch64", "x86_64");
-
-    report("arch=x86_64;free=9999999;writable=yes;libc=musl libc (x86_64)");
-    assertThat(refusal(host("key: " + key)).why()).contains("musl");
-
-    report("arch=x86_64;free=9999999;writable=yes;libc=glibc 2.17");
-    SessionException old = refusal(host("key: " + key));
-    assertThat(old.what()).isEqualTo("C library too old");
-    assertThat(old.why()).contains("glibc 2.17", "2.34");
-    assertThat(old.nextStep()).contains("agent.runtime_jdk");
-
-    report("agent=yes;arch=x86_64;free=9999999;writable=yes;libc=glibc 2.36");
-    assertThat(refusal(host("key: " + key)).why()).contains("noexec");
-
-    report("arch=x86_64;free=1024;writable=yes;libc=glibc 2.36");
-    assertThat(refusal(host("key: " + key)).what()).isEqualTo("not enough space");
-  }
-
-  private void report(String fields) {
-    String line = "GROUNDWORK-NODE probe=no;tar=yes;gzip=yes;sha256sum=yes;head=yes;";
-    sshd.run(
-        (command, in, out, err) -> {
-          assertThat(command).doesNotContain("deliver");
-          out.write((line + fields + "\n").getBytes(StandardCharsets.UTF_8));
-          return 0;
-        });
   }
 }

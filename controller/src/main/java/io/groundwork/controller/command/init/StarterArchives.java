@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
@@ -34,10 +35,7 @@ final class StarterArchives {
           "jdk",
           new Release(
               "(?i).*?jdk[^0-9]*([0-9.]*[0-9]).*\\.tar\\.gz",
-              List.of(
-                  "archive: https://github.com/adoptium/temurin17-binaries/releases/download/"
-                      + "jdk-17.0.21.1%2B2/OpenJDK17U-jdk_x64_linux_hotspot_17.0.21.1_2.tar.gz",
-                  "sha256: 0b0ac5eab6db6abaec68c9913bcddb31321e5da411c45073d520d9c125e6f7b4")),
+              List.of("archive: " + Temurin.URL, "sha256: " + Temurin.SHA256)),
           "kafka",
           new Release(
               "kafka_2\\.13-(4[0-9.]+)\\.tgz", List.of("version: 4.4.0", "archive: " + KAFKA_URL)),

@@ -31,8 +31,8 @@ public final class AgentComponent implements Component {
   }
 
   /**
-   * Returns the JDK that the host's settings specify for the agent's runtime; null for the
-   * controller's JDK.
+   * Returns the JDK that the host's settings specify for the agent's runtime; null if there is
+   * none.
    */
   public static @Nullable ArchiveSpec runtimeJdk(Host host) {
     if (!host.has(NAME)) {
@@ -49,8 +49,8 @@ public final class AgentComponent implements Component {
   private record AgentSettings(
       @Setting(
               doc =
-                  "JDK for the agent's runtime, for hosts that cannot run the controller's JDK:"
-                      + " another CPU architecture, or an older C library.")
+                  "JDK for the agent's runtime. Needed only for hosts that can run neither"
+                      + " Groundwork's own JDK nor that of the component jdk.")
           @Nullable RuntimeJdk runtimeJdk) {
 
     /** The tarball of a JDK. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.jdk;
 
+import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.inventory.Host;
@@ -26,6 +27,13 @@ public record HostJdk(Version version, ArchiveFile archive) {
   public static HostJdk of(PlanContext planContext, Host host) {
     ArchiveFile archive = planContext.archive(host.settings(NAME, JdkSettings.class).archive());
     return new HostJdk(Version.parse(archive.release().getOrDefault("JAVA_VERSION", "")), archive);
+  }
+
+  /** Returns the tarball that the inventory assigns to a host. */
+  public static ArchiveSpec archiveSpec(Host host) {
+    JdkSettings settings = host.settings(NAME, JdkSettings.class);
+    return new ArchiveSpec(
+        NAME, null, settings.archive(), settings.sha512(), settings.sha256(), host.name());
   }
 
   /** Returns the feature release: 8, 11, 17. Java 8 has the version 1.8. */

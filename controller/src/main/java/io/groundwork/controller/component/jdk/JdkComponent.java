@@ -3,7 +3,6 @@ package io.groundwork.controller.component.jdk;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -43,17 +42,7 @@ public final class JdkComponent implements Component {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    JdkSettings settings = of(host);
-    return new HostRequirements()
-        .archive(
-            new ArchiveSpec(
-                HostJdk.NAME,
-                null,
-                settings.archive(),
-                settings.sha512(),
-                settings.sha256(),
-                host.name()))
-        .evidence(List.of("/opt/jdk"));
+    return new HostRequirements().archive(HostJdk.archiveSpec(host)).evidence(List.of("/opt/jdk"));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.groundwork.controller.runtime;
+package io.groundwork.controller.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +11,12 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class GlibcRequirementTest {
+class ElfFileTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin/java");
 
   @Test
   void theRequiredVersionIsTheOneThatReadelfShows() throws Exception {
-    String need = GlibcRequirement.ofFile(JAVA);
+    String need = ElfFile.read(JAVA).glibc().orElseThrow();
 
     assertThat(need).matches("2\\.\\d+");
     assertThat(new String(Files.readAllBytes(JAVA), java.nio.charset.StandardCharsets.ISO_8859_1))
@@ -24,13 +24,23 @@ class GlibcRequirementTest {
   }
 
   @Test
+  void aJdkNeedsItsProcessorButNeitherItsOwnLibrariesNorThoseForGraphics() throws Exception {
+    assertThat(ElfFile.read(JAVA).libraries()).contains("libjli.so").doesNotContain("libc.so.6");
+
+    ProgramRequirements jdk = JdkPrograms.requirements(JAVA.getParent().getParent()).orElseThrow();
+
+    assertThat(jdk.arch()).isEqualTo(System.getProperty("os.arch").replace("amd64", "x86_64"));
+    assertThat(jdk.libraries()).isSubsetOf("libgcc_s.so.1", "libstdc++.so.6", "libz.so.1");
+  }
+
+  @Test
   void aFileThatIsNoElfFileNeedsNothing(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("x"), "#!/bin/sh\n".repeat(20));
 
-    assertThat(GlibcRequirement.ofFile(file)).isEmpty();
+    assertThat(ElfFile.read(file)).isNull();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void aDamagedFileIsAnError(@ForAll @IntRange(min = 4, max = 4000) int at, @ForAll byte value)
       throws Exception {
     byte[] bytes = Files.readAllBytes(JAVA);
@@ -38,7 +48,8 @@ class GlibcRequirementTest {
     Path file = Files.createTempFile("damaged", ".elf");
     try {
       Files.write(file, bytes);
-      assertThat(GlibcRequirement.ofFile(file)).isNotNull();
+      ProgramRequirements needs = ElfFile.read(file);
+      assertThat(needs == null ? null : ProgramRequirements.parse(needs.text())).isEqualTo(needs);
     } catch (IOException e) {
       assertThat(e).hasMessageContaining("not a complete ELF file");
     } finally {

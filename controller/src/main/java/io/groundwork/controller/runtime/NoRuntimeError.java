@@ -1,0 +1,74 @@
+package io.groundwork.controller.runtime;
+
+import io.groundwork.controller.component.jdk.Temurin;
+import io.groundwork.controller.platform.Platform;
+import io.groundwork.controller.platform.ProgramRequirements.Mismatch;
+import io.groundwork.controller.session.SessionException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why no JDK can run the agent on a host, and which lines the inventory needs. */
+final class NoRuntimeError {
+  private final String host;
+  private final Platform platform;
+  private final List<String> reasons = new ArrayList<>();
+  private final Set<String> hostHas = new LinkedHashSet<>();
+  private @Nullable String what;
+
+  NoRuntimeError(String host, Platform platform) {
+    this.host = host;
+    this.platform = platform;
+  }
+
+  /** Adds a JDK that fits no host. */
+  void add(String jdk, String reason) {
+    reasons.add(jdk + " " + reason);
+  }
+
+  /** Adds a JDK that does not fit this host. */
+  void add(String jdk, Mismatch mismatch) {
+    add(jdk, mismatch.needs());
+    hostHas.add(mismatch.has());
+    if (what == null) {
+      what =
+          switch (mismatch.kind()) {
+            case PROCESSOR -> "unsupported CPU";
+            case C_LIBRARY -> "C library unsupported";
+            case LIBRARY_TOO_OLD -> "C library too old";
+            case LIBRARY_MISSING -> "library missing";
+          };
+    }
+  }
+
+  SessionException exception() {
+    String node = hostHas.isEmpty() ? "" : "the node " + String.join(" and ", hostHas) + ", but ";
+    return new SessionException(
+        host,
+        what == null ? "no JDK for the agent" : what,
+        node + String.join(", and ", reasons),
+        nextStep());
+  }
+
+  private String nextStep() {
+    if (platform.libc().toLowerCase(Locale.ROOT).contains("musl")) {
+      return "Use a machine with a distribution that is based on glibc.";
+    }
+    boolean isKnown = platform.arch().equals(Temurin.ARCH);
+    return """
+        Set components.agent.runtime_jdk to a JDK that runs on the node. Eclipse Temurin for %s \
+        (https://adoptium.net) needs only glibc 2.17. Add under components:
+          agent:
+            runtime_jdk:
+              archive: %s
+              sha256: %s\
+        """
+        .formatted(
+            platform.arch(),
+            isKnown ? Temurin.URL : "PATH_OR_URL_OF_THE_TAR_GZ",
+            isKnown ? Temurin.SHA256 : "ITS_DIGEST");
+  }
+}

@@ -1,0 +1,189 @@
+package io.groundwork.controller.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.agent.AgentComponent;
+import io.groundwork.controller.component.jdk.Temurin;
+import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.platform.Platform;
+import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.controller.report.FailureException;
+import io.groundwork.controller.runtime.AgentRuntime.Bundle;
+import io.groundwork.inventory.Host;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All runtimes are built already, and the digest of each is the name of its JDK. */
+class HostRuntimesTest {
+  private static final Platform NEW = platform("x86_64", "glibc 2.36");
+  private static final Platform OLD = platform("x86_64", "glibc 2.17");
+  private static final Platform ARM = platform("aarch64", "glibc 2.28");
+
+  @TempDir private Path directory;
+  private RuntimeCache cache;
+  private RuntimeJdks jdks;
+  private final Map<String, ArchiveFile> archives = new HashMap<>();
+  private final List<String> fetched = new ArrayList<>();
+  private final HostsYaml inventory =
+      HostsYaml.of(
+          """
+          cluster: lab
+          hosts:
+            node1: {address: 10.0.0.1}
+            node2: {address: 10.0.0.2}
+          """);
+
+  @BeforeEach
+  void release() throws IOException {
+    Path programs = directory.resolve("agent");
+    RuntimeRecord own = new RuntimeRecord(Files.createDirectories(programs.resolve("runtime")));
+    own.set("jdk", "Debian 17").set("requirements", "x86_64;libstdc++.so.6;GLIBC_2.34");
+    own.write(bundle("agent", "own"));
+    own.write(bundle("probe", "own"));
+    Files.createFile(programs.resolve("groundwork-agent.jar"));
+    Files.createFile(programs.resolve("groundwork-probe.jar"));
+    cache = new RuntimeCache(directory.resolve("cache"), programs, notice -> {});
+    jdks = new RuntimeJdks(directory, this::fetch, digest -> InputStream.nullInputStream());
+    archive("temurin", "25.0.3", "x86_64;;GLIBC_2.17");
+    archive("arm", "17.0.2", "aarch64;;GLIBC_2.17");
+    archive("java8", "1.8.0_402", "x86_64;;GLIBC_2.9");
+    archive("mac", "17.0.2");
+  }
+
+  @Test
+  void theOwnRuntimeComesBeforeTheJdkOfTheInventoryWhichIsNotFetched() {
+    jdk("node1", "temurin");
+
+    assertThat(chosen("node1", NEW)).isEqualTo("own");
+    assertThat(runtimes().firstChoice(host("node1")).agent().digest()).isEqualTo("own");
+    assertThat(fetched).isEmpty();
+  }
+
+  @Test
+  void aHostThatCannotRunTheOwnRuntimeGetsItsJdk() {
+    jdk("node1", "temurin");
+
+    assertThat(chosen("node1", OLD)).isEqualTo("temurin");
+    Platform withoutCxx = new Platform("x86_64", "glibc 2.36", Set.of("libstdc++.so.6"), Set.of());
+    assertThat(chosen("node1", withoutCxx)).isEqualTo("temurin");
+    assertThat(fetched).containsExactly("temurin");
+  }
+
+  @Test
+  void aHostWithoutAJdkThatFitsGetsThatOfAnotherHost() {
+    jdk("node1", "arm");
+    assertThat(chosen("node2", ARM)).isEqualTo("arm");
+
+    jdk("node1", "temurin");
+    jdk("node2", "java8");
+    assertThat(chosen("node2", OLD)).isEqualTo("temurin");
+  }
+
+  @Test
+  void theSettingComesFirstButOnlyWhereItCanRun() {
+    runtimeJdk("arm");
+
+    assertThat(runtimes().firstChoice(host("node1")).agent().digest()).isEqualTo("arm");
+    assertThat(chosen("node1", ARM)).isEqualTo("arm");
+    assertThat(chosen("node2", NEW)).isEqualTo("own");
+  }
+
+  @Test
+  void ifNothingFitsTheErrorNamesEveryJdkAndShowsLinesThatAreValid() {
+    jdk("node1", "java8");
+    jdk("node2", "arm");
+
+    FailureException error = refusal(OLD);
+
+    assertThat(error.failure().exitCode()).isEqualTo(4);
+    assertThat(error.what()).isEqualTo("C library too old");
+    assertThat(error.why())
+        .isEqualTo(
+            "the node has glibc 2.17 and is x86_64, but Groundwork's own JDK (Debian 17) needs"
+                + " glibc 2.34, and jdk (java8) is older than Java 17, and jdk (arm) is for"
+                + " aarch64");
+    inventory.set("/components", error.nextStep().split("components:\n", -1)[1]);
+    assertThat(AgentComponent.runtimeJdk(host("node1")).location()).isEqualTo(Temurin.URL);
+  }
+
+  @Test
+  void otherProcessorsAndLibrariesGetAdviceThatFitsThem() {
+    assertThat(refusal(ARM).what()).isEqualTo("unsupported CPU");
+    assertThat(refusal(ARM).nextStep()).contains("Temurin for aarch64").doesNotContain("x64");
+    assertThat(refusal(platform("x86_64", "musl libc (x86_64)")).nextStep())
+        .contains("based on glibc");
+  }
+
+  @Test
+  void aSettingThatFitsNoHostIsBadInput() {
+    for (String name : List.of("mac", "java8")) {
+      runtimeJdk(name);
+
+      assertThat(refusal(NEW).failure().exitCode()).isEqualTo(5);
+      assertThat(refusal(NEW).why()).startsWith("agent.runtime_jdk (" + name + ") is not Java 17");
+    }
+  }
+
+  private void jdk(String host, String name) {
+    inventory.set("/hosts/" + host + "/roles", "[jdk]");
+    inventory.set("/hosts/" + host + "/jdk", "{archive: " + name + "}");
+  }
+
+  private void runtimeJdk(String name) {
+    inventory.set("/components", "{agent: {runtime_jdk: {archive: " + name + "}}}");
+  }
+
+  private String chosen(String host, Platform platform) {
+    return runtimes().of(host(host), platform).agent().digest();
+  }
+
+  private FailureException refusal(Platform platform) {
+    return catchThrowableOfType(FailureException.class, () -> chosen("node1", platform));
+  }
+
+  private HostRuntimes runtimes() {
+    return new HostRuntimes(inventory.load(), directory.resolve("no-jdk"), jdks, cache);
+  }
+
+  private Host host(String name) {
+    return inventory.load().hosts().get(name);
+  }
+
+  private ArchiveFile fetch(ArchiveSpec spec) {
+    fetched.add(spec.location());
+    return archives.get(spec.location());
+  }
+
+  private void archive(String name, String version, String... needs) throws IOException {
+    List<ProgramRequirements> programs =
+        List.of(needs).stream().map(ProgramRequirements::parse).toList();
+    ArchiveFile file =
+        new ArchiveFile(
+            name, "sha256", name, 1, 1, "jdk", Map.of("JAVA_VERSION", version), programs);
+    archives.put(name, file);
+    Path home = Files.createDirectories(jdks.home(file));
+    Files.createFile(home.resolve("release"));
+    new RuntimeRecord(Files.createDirectories(cache.directory(home))).write(bundle("agent", name));
+  }
+
+  private Bundle bundle(String kind, String digest) {
+    return new Bundle(kind, digest, directory, "", 20, 60);
+  }
+
+  private static Platform platform(String arch, String libc) {
+    return new Platform(arch, libc, Set.of(), Set.of());
+  }
+}
