@@ -90,7 +90,7 @@ record UnitStatusText(String unit, Map<String, String> values) {
           get("ExecMainCode").equals(EXITED) ? ", ended with exit code " + status : "";
       case "signal", "core-dump" -> ", killed by signal " + status;
       case "oom-kill" -> ", killed by the OOM killer";
-      case "start-limit-hit" -> ", start limit reached";
+      case "start-limit-hit", "start-limit" -> ", start limit reached";
       case "timeout" -> ", timed out";
       default -> ", " + get("Result");
     };

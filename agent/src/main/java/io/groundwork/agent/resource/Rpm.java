@@ -82,6 +82,30 @@ final class Rpm implements PackageTool {
               + brief(commandResult.output()));
     }
     check(commandResult, tool + " install " + words);
+    downgrade(node, packages, commandResult.output(), record);
+  }
+
+  /** Installs the versions that yum, unlike dnf, has passed over because newer ones are there. */
+  private void downgrade(Node node, List<Wanted> packages, String output, PackageRecord record)
+      throws IOException {
+    List<Wanted> older =
+        packages.stream()
+            .filter(one -> !one.version().isEmpty() && isPassedOver(one, output))
+            .toList();
+    if (older.isEmpty()) {
+      return;
+    }
+    List<String> downgrade = new ArrayList<>(List.of("--disableexcludes=main", "downgrade"));
+    older.forEach(one -> downgrade.add(one.name() + "-" + one.version()));
+    List<String> names = older.stream().map(Wanted::name).toList();
+    check(
+        runTransaction(node, downgrade, names, record),
+        tool + " downgrade " + String.join(", ", names));
+  }
+
+  private static boolean isPassedOver(Wanted one, String output) {
+    String name = "Package matching (\\d+:)?" + Pattern.quote(one.name()) + "-\\d\\S*";
+    return Pattern.compile(name + " already installed").matcher(output).find();
   }
 
   private CommandResult runTransaction(

@@ -425,7 +425,7 @@
   next: Check in its last log lines what it waits for. Usual causes are a slow disk and a DNS server that does not respond.
 
 - name: unit-start-limit
-  pattern: 'Start request repeated too quickly'
+  pattern: '[Ss]tart request repeated too quickly'
   means: systemd no longer restarts the unit, because it failed several times in a row
   next: The preceding lines of the journal show the reason. Fix it, then run Groundwork again.
 
@@ -495,7 +495,7 @@
   next: Check the controllers first, with 'groundwork verify --only kafka-controller'.
 
 - name: unit-command-before-start
-  pattern: 'Control process exited, code=(?<code>\w+), status=(?<status>\S+)'
+  pattern: '[Cc]ontrol process exited, code=(?<code>\w+),? status=(?<status>\S+)'
   means: a command that the unit runs in addition to its main program ended with ${status}
   next: Find the command in the status of the unit (ExecStartPre= and similar settings, including drop-ins).
 

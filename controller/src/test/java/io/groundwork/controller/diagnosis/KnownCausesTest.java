@@ -31,6 +31,17 @@ class KnownCausesTest {
   }
 
   @Test
+  void theWordingOfSystemd219IsRecognized() {
+    KnownCauses causes = KnownCauses.builtIn();
+    assertThat(causes.find("start request repeated too quickly for kafka.service"))
+        .map(RecognizedCause::name)
+        .contains("unit-start-limit");
+    assertThat(causes.find("kafka.service: control process exited, code=exited status=1"))
+        .map(RecognizedCause::name)
+        .contains("unit-command-before-start");
+  }
+
+  @Test
   void namesAreUnique() {
     assertThat(names()).doesNotHaveDuplicates();
   }
