@@ -273,10 +273,13 @@ class ComponentPreflightTest {
   @Test
   void fileSystemsMountedNoexecAreReported() {
     cluster.facts("node1").mount("/dev/vdb", "/opt", "ext4", 1L << 40, "rw", "noexec");
-    cluster.facts("node2").mount("/dev/vdb", "/var", "ext4", 1L << 40, "rw", "noexec");
+    cluster.facts("node2").mount("/dev/vdb", "/var/cache", "ext4", 1L << 40, "rw", "noexec");
+    cluster.facts("node3").mount("/dev/vdb", "/var", "ext4", 1L << 40, "rw", "noexec");
     assertThat(findings())
         .containsExactlyInAnyOrder(
             "E node1 programs-run: /opt is mounted noexec",
             "W node2 programs-run: /var/cache/kafka is on a file system that is mounted noexec");
+    assertThat(cluster.resources("kafka", "node3").toString())
+        .contains("-Djava.io.tmpdir=/opt/groundwork-cache/kafka");
   }
 }

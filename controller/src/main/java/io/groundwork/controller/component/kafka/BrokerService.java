@@ -48,7 +48,8 @@ record BrokerService(
    * @param protocol the inter-broker protocol of a cluster with ZooKeeper
    */
   TarballService service(Broker broker, Version protocol) {
-    KafkaProcess process = new KafkaProcess(NAME, broker.settings().version());
+    KafkaProcess process =
+        KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host()));
     ArchiveFile archive = planContext.archive(broker.settings().archive());
     return new TarballService(
         NAME,

@@ -70,12 +70,11 @@ final class KafkaPreflight {
         Broker.UNIT);
     ListenerValidation.preflight(planContext, host, findings);
     UnitDropIns.check(findings, host.name(), facts, Broker.UNIT);
-    if (!PathFileSystem.allowsPrograms(
-        facts, new KafkaProcess(Broker.NAME, settings.version()).tmp())) {
+    String tmp = KafkaProcess.ofBroker(settings.version(), facts).tmp();
+    if (!PathFileSystem.allowsPrograms(facts, tmp)) {
       new HostCheck(findings, host.name(), "programs-run")
           .warning(
-              new KafkaProcess(Broker.NAME, settings.version()).tmp()
-                  + " is on a file system that is mounted noexec",
+              tmp + " is on a file system that is mounted noexec",
               "the libraries for snappy and zstd compression cannot be loaded from there",
               "Remount it with exec, or use other compression types.");
     }

@@ -1,9 +1,11 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.JvmOptions;
 import io.groundwork.controller.component.LogFile;
+import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.metrics.JmxAgent;
@@ -15,6 +17,7 @@ import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the name of the service, and of its directories below /etc, /var/log and
  *     /var/cache
+ * @param tmp the directory in which Java extracts native libraries; /tmp may be mounted noexec
  */
-public record KafkaProcess(String service, Version version) {
+public record KafkaProcess(String service, Version version, String tmp) {
 
   /** JVM options from Kafka's documentation (Operations, Java Version). */
   private static final List<String> JAVA =
@@ -35,6 +39,22 @@ public record KafkaProcess(String service, Version version) {
           "-XX:+ExplicitGCInvokesConcurrent",
           "-XX:+ExitOnOutOfMemoryError",
           "-Djava.awt.headless=true");
+
+  /** Describes a process that loads no native libraries, or whose /var allows that. */
+  public KafkaProcess(String service, Version version) {
+    this(service, version, "/var/cache/" + service);
+  }
+
+  /**
+   * Describes a broker. It extracts its compression libraries below /opt if all of /var is mounted
+   * noexec.
+   */
+  static KafkaProcess ofBroker(Version version, Facts facts) {
+    return Stream.of("/var/cache/kafka", "/var/lib/groundwork")
+            .anyMatch(path -> PathFileSystem.allowsPrograms(facts, path))
+        ? new KafkaProcess(Broker.NAME, version)
+        : new KafkaProcess(Broker.NAME, version, "/opt/groundwork-cache/kafka");
+  }
 
   private boolean usesLog4j2() {
     return version.number(0) >= 4;
@@ -86,11 +106,6 @@ public record KafkaProcess(String service, Version version) {
     return listeners.wanted().isEncrypted()
         ? List.of(new HostIdentity(service).recordLine())
         : List.of();
-  }
-
-  /** Returns the directory in which Java extracts native libraries; /tmp may be mounted noexec. */
-  public String tmp() {
-    return "/var/cache/" + service;
   }
 
   /**
