@@ -99,7 +99,9 @@ public class LiveView implements NodeView {
     try {
       return root.resolve(path.substring(1));
     } catch (InvalidPathException e) {
-      throw new IOException(path + " is not a valid path: " + e.getReason(), e);
+      String problem = TextEncoding.current().problem(List.of(path));
+      throw new IOException(
+          path + " is not a valid path: " + (problem.isEmpty() ? e.getReason() : problem), e);
     }
   }
 

@@ -47,6 +47,7 @@ public final class SystemCommands implements CommandRunner {
   }
 
   private static Process start(List<String> argv) throws IOException {
+    TextEncoding.current().requireIntact(argv);
     String program = locate(argv.get(0));
     if (program == null) {
       throw new IOException(
