@@ -24,6 +24,8 @@ import java.util.Map;
  * @param diskSpeeds measured disk speeds; empty if not requested
  * @param packetFilter packet filters other than a running firewalld
  * @param clients open connections to services of this node
+ * @param libraries the shared libraries
+ * @param hardening security settings that affect Groundwork
  */
 public record Condition(
     Lookup ownLookup,
@@ -41,7 +43,28 @@ public record Condition(
     List<DirectoryContent> directoryContents,
     List<Speed> diskSpeeds,
     PacketFilter packetFilter,
-    List<Client> clients) {
+    List<Client> clients,
+    Libraries libraries,
+    Hardening hardening) {
+
+  /**
+   * The shared libraries that programs can load.
+   *
+   * @param names such as libz.so.1; empty if unknown
+   * @param cxxVersions the symbol versions of libstdc++, such as CXXABI_1.3.7
+   */
+  public record Libraries(List<String> names, List<String> cxxVersions) {
+
+    /** The libraries of a node on which they cannot be listed. */
+    public static final Libraries UNKNOWN = new Libraries(List.of(), List.of());
+  }
+
+  /**
+   * Security settings that affect Groundwork.
+   *
+   * @param sudoInputLog the directory in which sudo records the agent's input; empty if it does not
+   */
+  public record Hardening(boolean isFapolicydRunning, String sudoInputLog) {}
 
   /**
    * The connections of one client to a service.

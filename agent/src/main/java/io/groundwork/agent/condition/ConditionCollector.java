@@ -89,7 +89,9 @@ public final class ConditionCollector {
         seen.directoryContents(),
         seen.diskSpeeds(),
         seen.packetFilter(),
-        seen.clients());
+        seen.clients(),
+        seen.libraries(),
+        seen.hardening());
   }
 
   /** Collects everything except name lookups. */
@@ -118,7 +120,9 @@ public final class ConditionCollector {
         insides(conditionRequest.dataDirectories()),
         speeds,
         installedFirewalls.filter(new LiveView(root, commands)),
-        new IncomingConnections(procFiles).all());
+        new IncomingConnections(procFiles).all(),
+        SharedLibraries.collect(procFiles, commands),
+        new HardeningDetector(procFiles).detect());
   }
 
   private String libc() {

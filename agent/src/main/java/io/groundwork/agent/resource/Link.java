@@ -12,8 +12,14 @@ import java.util.List;
  *
  * @param path absolute
  * @param target the target as written into the link
+ * @param trial a command that must succeed before the link is created or moved; may be empty
  */
-public record Link(String path, String target) implements Resource {
+public record Link(String path, String target, List<String> trial) implements Resource {
+
+  /** Creates a link without a trial. */
+  public Link(String path, String target) {
+    this(path, target, List.of());
+  }
 
   @Override
   public String id() {
@@ -45,6 +51,9 @@ public record Link(String path, String target) implements Resource {
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
+    if (!trial.isEmpty()) {
+      CheckedCommand.run(node, trial);
+    }
     node.link(path, target);
   }
 

@@ -30,9 +30,49 @@ class ConditionCollectorTest {
               0,
               "table inet mine {\n\tchain input {\n"
                   + "\t\ttype filter hook input priority filter; policy drop;\n\t}\n}\n");
+      case "ldconfig" ->
+          new CommandResult(
+              0,
+              """
+              3 libs found in cache `/etc/ld.so.cache'
+              \tlibz.so.1 (libc6) => /lib32/libz.so.1
+              \tlibc.so.6 (libc6,x86-64, OS ABI: Linux 2.6.32) => /lib64/libc.so.6
+              """);
       case "firewall-cmd" -> new CommandResult(252, "FirewallD is not running\n");
       default -> new CommandResult(0, "glibc 2.36\n");
     };
+  }
+
+  @Test
+  void librariesAreThoseOf64BitsInTheCacheAndInTheLoadersDirectories() throws IOException {
+    put(root, "/usr/lib64/libstdc++.so.6", "\0CXXABI_1.3\0CXXABI_1.3.7\0GLIBCXX_FORCE_NEW\0");
+
+    assertThat(collect().libraries())
+        .isEqualTo(
+            new Condition.Libraries(
+                List.of("libc.so.6", "libstdc++.so.6"), List.of("CXXABI_1.3", "CXXABI_1.3.7")));
+  }
+
+  @Test
+  void fapolicydCountsOnlyWhileItRuns() throws IOException {
+    put(root, "/run/fapolicyd.pid", "71\n");
+    assertThat(collect().hardening().isFapolicydRunning()).isFalse();
+
+    put(root, "/proc/71/comm", "fapolicyd\n");
+    assertThat(collect().hardening().isFapolicydRunning()).isTrue();
+  }
+
+  @Test
+  void anInputLogOfSudoIsFoundButItsOutputLogDoesNotCount() throws IOException {
+    put(root, "/proc/self/status", "Name:\tjava\nPPid:\t9\n");
+    put(root, "/proc/9/status", "PPid:\t8\n");
+    put(root, "/proc/8/comm", "sudo\n");
+    Path open = Files.createDirectories(root.resolve("proc/8/fd"));
+    Files.createSymbolicLink(open.resolve("5"), Path.of("/var/log/sudo-io/03/stdout"));
+    assertThat(collect().hardening().sudoInputLog()).isEmpty();
+
+    Files.createSymbolicLink(open.resolve("6"), Path.of("/var/log/sudo-io/03/ttyin"));
+    assertThat(collect().hardening().sudoInputLog()).isEqualTo("/var/log/sudo-io/03");
   }
 
   @Test

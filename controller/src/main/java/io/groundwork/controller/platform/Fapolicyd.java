@@ -6,7 +6,7 @@ public final class Fapolicyd {
   public static final String NEXT_STEP =
       "Allow Groundwork's directories: write the line 'allow perm=any all : dir=DIRECTORY/' to"
           + " /etc/fapolicyd/rules.d/35-groundwork.rules for each of /var/lib/groundwork,"
-          + " /opt/groundwork, the services' directories in /opt (jdk, kafka, zookeeper, …) and in"
+          + " the directories in /opt (jdk, kafka, zookeeper, groundwork, …) and in"
           + " /var/cache (kafka, kafka-controller, zookeeper). Then run: fagenrules --load &&"
           + " systemctl restart fapolicyd";
 

@@ -30,6 +30,8 @@ public final class PreflightChecks {
         ClockChecks.examineKeeper(planContext, host, condition, findings);
         DiskChecks.check(planContext, host, condition, components, findings);
         LeftoverChecks.check(host, condition, findings);
+        ProgramChecks.check(planContext, host, condition, components, findings);
+        HardeningChecks.check(host, condition.hardening(), findings);
       }
     }
     MachineChecks.examineUnique(planContext, conditions.byHost(), findings);

@@ -61,6 +61,16 @@ class PreflightChecksTest {
   }
 
   @Test
+  void fapolicydAndAnInputLogOfSudoAreWarnings() {
+    conditions.get("node2").hardening(new Condition.Hardening(true, "/var/log/sudo-io/00/00/03"));
+
+    assertThat(findings())
+        .containsExactly(
+            "W node2 fapolicyd: fapolicyd is running",
+            "W node2 sudo-log: sudo records its input (log_input), now in /var/log/sudo-io/00/00/03");
+  }
+
+  @Test
   void healthyMachinesPass() {
     assertThat(findings()).isEmpty();
     assertThat(all())

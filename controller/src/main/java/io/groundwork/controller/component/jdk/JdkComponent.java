@@ -84,8 +84,10 @@ public final class JdkComponent implements Component {
   }
 
   private static List<Resource> finish(HostJdk jdk) {
+    List<String> start =
+        List.of(jdk.home() + "/bin/java", "-Xmx32m", "-XX:-UsePerfData", "-version");
     return List.of(
-        new Link("/opt/jdk/current", jdk.version().toString()), LoginPath.of(HostJdk.NAME));
+        new Link("/opt/jdk/current", jdk.version().toString(), start), LoginPath.of(HostJdk.NAME));
   }
 
   private static JdkSettings of(Host host) {
