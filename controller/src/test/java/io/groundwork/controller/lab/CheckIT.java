@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects faults into bare hosts, one at a time. The check command must report each fault, and
  * apart from that only what it also reports for unmodified hosts.
  */
+@Tag(Suite.HOSTS)
 @OnLab
 class CheckIT {
   private static final List<String> NODES = List.of("node1", "node2", "node3");

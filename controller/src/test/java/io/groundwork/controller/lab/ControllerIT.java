@@ -3,9 +3,6 @@ package io.groundwork.controller.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.groundwork.controller.fixture.HostsYaml;
-import io.groundwork.controller.load.KafkaLoad;
-import io.groundwork.controller.load.LoadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,16 +10,15 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Adds, removes and loses controllers of a Kafka 4 cluster. */
-@UnderLoad
+/** Loses the data of most controllers of a Kafka 4 cluster, and restores it. */
+@Tag(Suite.SCALING)
 @OnLab(LabState.KAFKA_4)
 class ControllerIT {
   private static final String CONTROLLER = "kafka-controller.service";
-  private static final String BROKER = "kafka.service";
   private static final String DATA = "/var/lib/kafka-controller";
-  private static final Duration LIMIT = Duration.ofMinutes(8);
 
   private final Lab lab;
   private final KafkaTools tools;
@@ -32,73 +28,14 @@ class ControllerIT {
     this.tools = KafkaTools.of(lab);
   }
 
-  /** Returns an inventory with three brokers, and a controller on each of the first hosts. */
-  private HostsYaml inventory(int controllers) {
-    HostsYaml inventory = lab.kafka4Inventory();
-    for (int host = 4; host <= 5; host++) {
-      String path = "/hosts/node" + host;
-      if (host > controllers) {
-        inventory.remove(path);
-      } else {
-        inventory
-            .remove(path + "/kafka")
-            .set(path + "/roles", "[kafka-controller]")
-            .set(path + "/kafka-controller/id", Integer.toString(2999 + host));
-      }
-    }
-    return inventory;
-  }
-
-  @Test
-  void controllersJoinAndLeaveWithoutARestartOfABroker() throws InterruptedException {
-    lab.addHosts("5");
-    List<String> brokers = UnitHistory.processes(lab, BROKER, Lab.NODES);
-    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("controllers"))) {
-      Groundwork.install(inventory(5)).expectExit(0);
-      assertThat(controllers()).containsExactly(3000, 3001, 3002, 3003, 3004);
-      assertThat(Groundwork.install(inventory(5)).expectExit(0).count("changed")).isZero();
-
-      remove("node5", inventory(5));
-      remove("node4", inventory(4));
-      assertThat(controllers()).containsExactly(3000, 3001, 3002);
-      lab.end(load, "controllers 3 to 5 and back to 3");
-    }
-    assertThat(UnitHistory.processes(lab, BROKER, Lab.NODES)).isEqualTo(brokers);
-    assertThat(Groundwork.install(inventory(3)).expectExit(0).count("changed")).isZero();
-  }
-
-  @Test
-  void aWipedMachineReturnsWithItsControllerAndBroker() throws InterruptedException {
-    List<String> others = List.of("node1", "node3");
-    List<String> brokers = UnitHistory.processes(lab, BROKER, others);
-    List<String> controllers = UnitHistory.processes(lab, CONTROLLER, others);
-    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("wiped"))) {
-      lab.script("reimage", "node2").expectExit(0);
-      Groundwork.start(
-              "rebuild",
-              "-i",
-              inventory(3).write().toString(),
-              "--host",
-              "node2",
-              "--host-key",
-              lab.sshFingerprint("node2"))
-          .await(LIMIT)
-          .expectExit(0);
-      assertThat(controllers()).containsExactly(3000, 3001, 3002);
-      lab.end(load, "rebuild of a wiped machine with a controller and a broker");
-    }
-    assertThat(UnitHistory.processes(lab, BROKER, others)).isEqualTo(brokers);
-    assertThat(UnitHistory.processes(lab, CONTROLLER, others)).isEqualTo(controllers);
-    assertThat(Groundwork.install(inventory(3)).expectExit(0).count("changed")).isZero();
-  }
-
   /** Two new controllers could elect a leader without the metadata. */
   @Test
+  @Tag(Suite.CI)
   void installRefusesUntilMostControllersHaveTheirMetadataBack() {
     List<String> wiped = List.of("node1", "node2");
     wiped.forEach(node -> lab.asRoot(node, "systemctl stop " + CONTROLLER + "; rm -r " + DATA));
 
-    CommandOutput refused = Groundwork.install(inventory(3)).expectExit(3);
+    CommandOutput refused = Groundwork.install(lab.kafka4Inventory()).expectExit(3);
     assertThat(refused.events("finding"))
         .filteredOn(finding -> finding.path("check").asText().equals("data-gone"))
         .singleElement()
@@ -112,8 +49,8 @@ class ControllerIT {
     }
 
     restoreMetadata("node3", wiped);
-    Groundwork.install(inventory(3)).expectExit(0);
-    assertThat(controllers()).containsExactly(3000, 3001, 3002);
+    Groundwork.install(lab.kafka4Inventory()).expectExit(0);
+    assertThat(tools.controllers()).containsExactly(3000, 3001, 3002);
     assertThat(tools.run("kafka-topics.sh", "--list")).contains(LabState.TOPIC);
   }
 
@@ -158,18 +95,5 @@ class ControllerIT {
     RunningCommand.start(Map.of(), List.of("cp", "-a", from, to))
         .await(Duration.ofMinutes(1))
         .expectExit(0);
-  }
-
-  private void remove(String host, HostsYaml inventory) {
-    Groundwork.run("remove", "--host", host, "-i", inventory.write().toString(), "--yes")
-        .expectExit(0);
-  }
-
-  /** Returns the ids of the controllers that vote. */
-  private List<Integer> controllers() {
-    return tools.quorum().entrySet().stream()
-        .filter(member -> !member.getValue().equals("Observer"))
-        .map(member -> member.getKey())
-        .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.load.LostMessagesError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Meanwhile a client writes, and no serving member is restarted.
  */
 @UnderLoad
+@Tag(Suite.ZOOKEEPER)
 @OnLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DynamicReconfigIT {
@@ -151,7 +154,8 @@ class DynamicReconfigIT {
     String znodes = tools.zookeeper(connect(), "ls", "/");
     System.out.println("3 to 4 members and back to 3: " + acknowledged.size() + " writes");
     assertThat(acknowledged).hasSizeGreaterThan(20);
-    assertThat(acknowledged).allMatch(znodes::contains);
+    List<String> missing = acknowledged.stream().filter(each -> !znodes.contains(each)).toList();
+    LostMessagesError.throwIfAny(missing.size(), "znodes " + missing);
   }
 
   /** Returns the main process and its start time on each of the three hosts. */

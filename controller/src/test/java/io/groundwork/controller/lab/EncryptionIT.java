@@ -7,21 +7,21 @@ import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Switches a running cluster to encrypted connections and accounts, while clients use it. */
 @UnderLoad
+@Tag(Suite.SECURITY)
 @OnLab(LabState.KAFKA_4)
 class EncryptionIT {
   private static final String USERS =
@@ -77,13 +77,7 @@ class EncryptionIT {
     Path files = folder.resolve(user);
     String inventory = inventory("required").write().toString();
     Groundwork.run("client", user, "-i", inventory, "-o", files.toString()).expectExit(0);
-    Properties properties = new Properties();
-    try (Reader reader = Files.newBufferedReader(files.resolve("client.properties"))) {
-      properties.load(reader);
-    }
-    Map<String, Object> settings = new HashMap<>();
-    properties.forEach((name, value) -> settings.put(name.toString(), value));
-    return settings;
+    return ClientSettings.read(files);
   }
 
   private void assertOnlyAccountsWithRightsCanRead() throws Exception {

@@ -5,20 +5,23 @@ import static io.groundwork.controller.lab.FaultScenario.RESUME;
 import static io.groundwork.controller.lab.FaultScenario.waitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.lab.FaultScenario.Change;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Injects faults during a change while a producer and a consumer are running. After each fault, no
- * file is partly written under its final name, no acknowledged message is lost, and another run
- * completes the change.
+ * Injects faults during a change of a Kafka 4 cluster while a producer and a consumer are running.
+ * After each fault, no file is partly written under its final name, no acknowledged message is
+ * lost, and another run completes the change.
  */
 @UnderLoad
-@OnLab(LabState.INSTALLED)
+@Tag(Suite.FAULTS)
+@OnLab(LabState.KAFKA_4)
 class FaultDuringChangeIT {
   private static final String DROP_IN = "/etc/systemd/system/kafka.service.d/fault.conf";
   private final Lab lab;
@@ -33,23 +36,33 @@ class FaultDuringChangeIT {
    */
   enum Moment {
     UNPACKING(
+        Change.UNPACKS,
         waitUntil("compgen -G '/opt/kafka/.*.groundwork-making/libs' >/dev/null")
             + "pkill -STOP -f "
             + AGENT),
     STOPPING(
+        Change.RESTARTS_BROKERS,
         waitUntil("[ \"$(systemctl show -p ActiveState --value kafka)\" = deactivating ]")
-            + "pkill -STOP -u kafka"),
-    /** The new process has started, and the run waits for the gate that checks it. */
-    AFTER_GATE(
-        "old=$(systemctl show -p MainPID --value kafka)\n"
-            + waitUntil(
-                "new=$(systemctl show -p MainPID --value kafka);"
-                    + " [ \"$new\" != 0 ] && [ \"$new\" != \"$old\" ]"));
+            + "pkill -STOP -u kafka -f /etc/kafka/server.properties"),
+    /** The new broker has started, and the run waits for the gate that checks it. */
+    AFTER_GATE(Change.RESTARTS_BROKERS, awaitNewProcess("kafka")),
+    /** The new controller has started, and the run waits for the gate that checks it. */
+    CONTROLLER_STARTING(Change.RESTARTS_CONTROLLERS, awaitNewProcess("kafka-controller"));
 
+    private final Change change;
     private final String script;
 
-    Moment(String script) {
+    Moment(Change change, String script) {
+      this.change = change;
       this.script = script;
+    }
+
+    private static String awaitNewProcess(String unit) {
+      String process = "$(systemctl show -p MainPID --value " + unit + ")";
+      return "old="
+          + process
+          + "\n"
+          + waitUntil("new=" + process + "; [ \"$new\" != 0 ] && [ \"$new\" != \"$old\" ]");
     }
   }
 
@@ -60,8 +73,8 @@ class FaultDuringChangeIT {
 
   @ParameterizedTest
   @EnumSource(names = {"UNPACKING", "STOPPING"})
-  void theControllerIsKilled(Moment moment) throws Exception {
-    try (FaultScenario scenario = scenario("controller-killed", moment)) {
+  void groundworkIsKilled(Moment moment) throws Exception {
+    try (FaultScenario scenario = scenario("groundwork-killed", moment)) {
       RunningCommand run = scenario.startInstall();
       lab.asRoot(scenario.victim, moment.script);
       run.kill();
@@ -85,8 +98,14 @@ class FaultDuringChangeIT {
     }
   }
 
+  @Test
+  @Tag(Suite.CI)
+  void theNodeIsKilledWhileItsBrokerStops() throws Exception {
+    theNodeIsKilled(Moment.STOPPING);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "STOPPING", mode = EnumSource.Mode.EXCLUDE)
   void theNodeIsKilled(Moment moment) throws Exception {
     try (FaultScenario scenario = scenario("node-killed", moment)) {
       RunningCommand run = scenario.startInstall();
@@ -152,7 +171,8 @@ class FaultDuringChangeIT {
   @ParameterizedTest
   @ValueSource(strings = {"ExecStart=", "ExecStartPre=/bin/false"})
   void systemdRefusesToStart(String line) throws Exception {
-    try (FaultScenario scenario = FaultScenario.ofRestarts(lab, "systemd-refuses")) {
+    try (FaultScenario scenario =
+        new FaultScenario(lab, "systemd-refuses", Change.RESTARTS_BROKERS)) {
       dropIn(scenario.victim, line);
       try {
         CommandOutput ended = scenario.awaitFailure(scenario.startInstall(), 3);
@@ -168,7 +188,8 @@ class FaultDuringChangeIT {
 
   @Test
   void aBrokerNeverGetsInSync() throws Exception {
-    try (FaultScenario scenario = FaultScenario.ofRestarts(lab, "never-in-sync")) {
+    try (FaultScenario scenario =
+        new FaultScenario(lab, "never-in-sync", Change.RESTARTS_BROKERS)) {
       // Blocks the broker's connections to other brokers when it starts. It still accepts
       // connections.
       dropIn(scenario.victim, "ExecStartPre=/sbin/ip rule add ipproto 6 dport 9092 blackhole");
@@ -191,8 +212,8 @@ class FaultDuringChangeIT {
   }
 
   @Test
-  void twoControllersAtOnce() throws Exception {
-    try (FaultScenario scenario = FaultScenario.ofRestarts(lab, "two-controllers")) {
+  void twoRunsAtOnce() throws Exception {
+    try (FaultScenario scenario = new FaultScenario(lab, "two-runs", Change.RESTARTS_BROKERS)) {
       RunningCommand first = scenario.startInstall();
       lab.asRoot(scenario.victim, Moment.STOPPING.script);
       try {
@@ -212,9 +233,7 @@ class FaultDuringChangeIT {
 
   private FaultScenario scenario(String fault, Moment moment) throws Exception {
     String name = fault + "-" + moment.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
-    return moment == Moment.UNPACKING
-        ? FaultScenario.ofUnpacking(lab, name)
-        : FaultScenario.ofRestarts(lab, name);
+    return new FaultScenario(lab, name, moment.change);
   }
 
   /**

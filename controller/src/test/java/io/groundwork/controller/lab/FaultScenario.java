@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * Runs a change that restarts two brokers under load, and injects one fault during it. The fault
- * hits the first broker, the victim. The other one is the active controller, which restarts last
- * and must not be changed before the victim serves again.
+ * Runs a change that restarts two brokers or two controllers of Kafka 4 under load, and injects one
+ * fault during it. The fault hits the first of them, the victim. The other one restarts last, and
+ * must not be changed before the victim serves again.
  */
 final class FaultScenario implements AutoCloseable {
   private static final List<String> NODES = Lab.NODES;
@@ -26,10 +26,26 @@ final class FaultScenario implements AutoCloseable {
   private static final Map<String, String> VERSIONS = new TreeMap<>();
   private static final Map<String, Integer> THREADS =
       new TreeMap<>(Map.of("node1", 4, "node2", 4, "node3", 4));
+  private static final Map<String, Integer> CONTROLLER_HEAPS = new TreeMap<>();
   private static int count;
+
+  /** What the change does on the victim. */
+  enum Change {
+    RESTARTS_BROKERS("kafka"),
+    RESTARTS_CONTROLLERS("kafka-controller"),
+    /** Unpacks another version of Kafka before it restarts the brokers. */
+    UNPACKS("kafka");
+
+    private final String unit;
+
+    Change(String unit) {
+      this.unit = unit;
+    }
+  }
 
   private final Lab lab;
   private final String name;
+  private final Change change;
   private final HostsYaml wanted;
   private final KafkaLoad load;
   private final String brokers;
@@ -39,13 +55,15 @@ final class FaultScenario implements AutoCloseable {
   final String victim;
   final String last;
 
-  private FaultScenario(Lab lab, String name, boolean unpacks) throws Exception {
+  FaultScenario(Lab lab, String name, Change change) throws Exception {
     this.lab = lab;
     this.name = name + "-" + count++;
     brokers = String.join(",", lab.brokers());
-    last = NODES.get(controller());
+    this.change = change;
+    // Brokers restart in the order of their ids; the active controller restarts last.
+    last = change == Change.RESTARTS_CONTROLLERS ? KafkaTools.of(lab).activeController() : "node3";
     victim = NODES.stream().filter(n -> !n.equals(last)).findFirst().orElseThrow();
-    wanted = wanted(lab.inventory(), unpacks);
+    wanted = wanted(lab.kafka4Inventory());
     load = KafkaLoad.start(lab.brokers(), new LoadSettings(this.name, 3, 100, 100, MAX_LOAD));
     NODES.forEach(node -> processes.put(node, process(node)));
   }
@@ -56,17 +74,8 @@ final class FaultScenario implements AutoCloseable {
    */
   static void forgetChanges() {
     VERSIONS.clear();
+    CONTROLLER_HEAPS.clear();
     THREADS.replaceAll((node, threads) -> 4);
-  }
-
-  /** Returns a trial whose change restarts two brokers. */
-  static FaultScenario ofRestarts(Lab lab, String name) throws Exception {
-    return new FaultScenario(lab, name, false);
-  }
-
-  /** Returns a trial whose change first unpacks another version of Kafka on the victim. */
-  static FaultScenario ofUnpacking(Lab lab, String name) throws Exception {
-    return new FaultScenario(lab, name, true);
   }
 
   /** Starts the install that makes the change. */
@@ -84,9 +93,7 @@ final class FaultScenario implements AutoCloseable {
     List<JsonNode> errors = new ArrayList<>(output.events("failed"));
     errors.forEach(
         e -> assertThat(List.of("what", "why", "do")).allMatch(f -> !e.path(f).asText().isEmpty()));
-    assertThat(process(last))
-        .as("the active controller must not restart")
-        .isEqualTo(processes.get(last));
+    assertThat(process(last)).as("the last member must not restart").isEqualTo(processes.get(last));
     return output;
   }
 
@@ -144,9 +151,9 @@ final class FaultScenario implements AutoCloseable {
     return VERSIONS.getOrDefault(victim, wanted.get("/components/kafka/version"));
   }
 
-  /** Returns the broker's main process and its start time. */
+  /** Returns the main process of the unit that the change restarts, and its start time. */
   String process(String node) {
-    return lab.asRoot(node, "systemctl show -p MainPID -p ExecMainStartTimestampMonotonic kafka");
+    return UnitHistory.processes(lab, change.unit, List.of(node)).get(0);
   }
 
   /**
@@ -183,12 +190,6 @@ final class FaultScenario implements AutoCloseable {
           + AGENT
           + " || true; pkill -CONT -x sudo || true; pkill -CONT -u kafka || true\n";
 
-  private int controller() throws Exception {
-    try (Admin admin = admin()) {
-      return admin.describeCluster().controller().get().id();
-    }
-  }
-
   private Admin admin() {
     return Admin.create(
         Map.of(
@@ -200,17 +201,23 @@ final class FaultScenario implements AutoCloseable {
             false));
   }
 
-  private HostsYaml wanted(HostsYaml base, boolean unpacks) {
-    THREADS.merge(victim, 1, Integer::sum);
-    if (unpacks) {
+  private HostsYaml wanted(HostsYaml base) {
+    for (String node : List.of(victim, last)) {
+      if (change == Change.RESTARTS_CONTROLLERS) {
+        CONTROLLER_HEAPS.put(node, CONTROLLER_HEAPS.getOrDefault(node, 256) + 1);
+      } else {
+        THREADS.merge(node, 1, Integer::sum);
+      }
+    }
+    if (change == Change.UNPACKS) {
       String own = base.get("/components/kafka/version");
-      String other = own.equals(VERSIONS.getOrDefault(victim, own)) ? "3.9.1" : own;
+      String other =
+          own.equals(VERSIONS.getOrDefault(victim, own)) ? own.replaceAll("[0-9]+$", "99") : own;
       VERSIONS.put(victim, other);
       lab.asRoot(
           victim,
           "rm -rf /opt/kafka/" + other + " /var/lib/groundwork/archives/opt-kafka-" + other);
     }
-    THREADS.merge(last, 1, Integer::sum);
     return settings(base);
   }
 
@@ -218,6 +225,8 @@ final class FaultScenario implements AutoCloseable {
     String own = inventory.get("/components/kafka/version");
     Path archive = Path.of(inventory.get("/components/kafka/archive"));
     inventory.remove("/components/kafka/sha512");
+    CONTROLLER_HEAPS.forEach(
+        (node, heap) -> inventory.set("/hosts/" + node + "/kafka-controller/heap", heap + "m"));
     for (String node : NODES) {
       int threads = THREADS.get(node);
       inventory.set("/hosts/" + node + "/kafka/properties/num.io.threads", "'" + threads + "'");

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Opens ports with firewalld on real hosts, and checks that a change that locks out the controller
  * is reverted.
  */
+@Tag(Suite.HOSTS)
 @OnLab(own = true)
 class FirewallIT {
   private final Lab lab;

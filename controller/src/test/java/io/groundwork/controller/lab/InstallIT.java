@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs a cluster on three bare hosts, verifies it, and repairs it after faults. */
+@Tag(Suite.ZOOKEEPER)
 @OnLab(LabState.INSTALLED)
 class InstallIT {
   private static ClusterTools tools;
@@ -82,7 +83,7 @@ class InstallIT {
   }
 
   @Test
-  @Tag("main-job")
+  @Tag(Suite.MAIN_JOB)
   void aSecondInstallAndAPlanChangeNothing() {
     assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
     Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(0);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.UnitHistory.UnitChange;
 import io.groundwork.controller.load.KafkaLoad;
-import io.groundwork.controller.load.LoadReport;
 import io.groundwork.controller.load.LoadSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * while a producer and a consumer are at work.
  */
 @UnderLoad
+@Tag(Suite.CHANGES)
 @OnLab(LabState.BARE)
 class KafkaChangeIT {
   private static final String CONTROLLER = "kafka-controller.service";
@@ -36,6 +37,7 @@ class KafkaChangeIT {
   }
 
   @Test
+  @Tag(Suite.CI)
   void theSoftwareCanGoBackUntilTheFeaturesAreRaised() throws InterruptedException {
     HostsYaml former = KafkaTarballs.withVersion(lab.kafka4Inventory(), KafkaTarballs.OLD_4);
     Groundwork.install(former).expectExit(0);
@@ -47,9 +49,7 @@ class KafkaChangeIT {
       raiseFeatures();
       assertThat(Groundwork.install(former).expectExit(3).count("changed")).isZero();
       restartControllers();
-      LoadReport report = lab.end(load, "upgrade, way back, heaps and features");
-      assertThat(report.refused()).as(report.toString()).isZero();
-      assertThat(report.longestUnavailable()).isLessThan(Duration.ofSeconds(60));
+      lab.endWithoutRefusal(load, "upgrade, way back, heaps and features");
     }
   }
 
@@ -66,9 +66,10 @@ class KafkaChangeIT {
     first.interrupt();
     first.await(LIMIT).expectExit(130);
     Groundwork.install(wanted).expectExit(0);
-    assertThat(restartsAfter(controllers, CONTROLLER))
+    assertThat(UnitHistory.restartsAfter(lab, CONTROLLER, controllers))
         .containsExactlyInAnyOrderElementsOf(Lab.NODES);
-    assertThat(restartsAfter(brokers, BROKER)).containsExactlyInAnyOrderElementsOf(Lab.NODES);
+    assertThat(UnitHistory.restartsAfter(lab, BROKER, brokers))
+        .containsExactlyInAnyOrderElementsOf(Lab.NODES);
   }
 
   private void upgradeWithOtherHeaps() {
@@ -76,8 +77,8 @@ class KafkaChangeIT {
     checkRestarts(() -> Groundwork.install(wanted).expectExit(0));
     String version = "/opt/kafka/" + wanted.get("/components/kafka/version") + "/";
     for (String node : Lab.NODES) {
-      assertThat(commandLine(node, BROKER)).contains(version, "-Xmx400m");
-      assertThat(commandLine(node, CONTROLLER)).contains(version, "-Xmx200m");
+      assertThat(UnitHistory.commandLine(lab, BROKER, node)).contains(version, "-Xmx400m");
+      assertThat(UnitHistory.commandLine(lab, CONTROLLER, node)).contains(version, "-Xmx200m");
     }
   }
 
@@ -99,7 +100,7 @@ class KafkaChangeIT {
     String active = tools.activeController();
     Groundwork.run("restart", "-i", wanted.write().toString(), "--only", "kafka-controller")
         .expectExit(0);
-    assertThat(restartsAfter(known, CONTROLLER))
+    assertThat(UnitHistory.restartsAfter(lab, CONTROLLER, known))
         .containsExactlyInAnyOrderElementsOf(Lab.NODES)
         .endsWith(active);
   }
@@ -113,25 +114,16 @@ class KafkaChangeIT {
     int brokers = changes(BROKER).size();
     String active = tools.activeController();
     change.run();
-    assertThat(restartsAfter(controllers, CONTROLLER))
+    assertThat(UnitHistory.restartsAfter(lab, CONTROLLER, controllers))
         .containsExactlyInAnyOrderElementsOf(Lab.NODES)
         .endsWith(active);
-    assertThat(restartsAfter(brokers, BROKER)).containsExactlyInAnyOrderElementsOf(Lab.NODES);
+    assertThat(UnitHistory.restartsAfter(lab, BROKER, brokers))
+        .containsExactlyInAnyOrderElementsOf(Lab.NODES);
     assertThat(changes(CONTROLLER).get(controllers + 5).seconds())
         .isLessThan(changes(BROKER).get(brokers).seconds());
   }
 
-  private List<String> restartsAfter(int known, String unit) {
-    List<UnitChange> all = changes(unit);
-    return UnitHistory.restarts(all.subList(known, all.size()));
-  }
-
   private List<UnitChange> changes(String unit) {
     return UnitHistory.of(lab, unit, Lab.NODES);
-  }
-
-  private String commandLine(String node, String unit) {
-    return lab.asRoot(
-        node, "tr '\\0' ' ' </proc/$(systemctl show -p MainPID --value " + unit + ")/cmdline");
   }
 }

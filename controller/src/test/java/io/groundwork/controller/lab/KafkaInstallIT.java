@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Installs Kafka 4 with its controllers on three bare hosts, and repairs it after faults. */
+@Tag(Suite.CHANGES)
 @OnLab(LabState.KAFKA_4)
 class KafkaInstallIT {
   private static final String CONTROLLER = "kafka-controller.service";
@@ -24,7 +25,7 @@ class KafkaInstallIT {
   }
 
   @Test
-  @Tag("main-job")
+  @Tag(Suite.MAIN_JOB)
   void aSecondInstallChangesNothingWhateverTheOrderOfTheHosts() {
     assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
     CommandOutput reversed = Groundwork.install(lab.kafka4Inventory().reverseHosts());
@@ -42,7 +43,7 @@ class KafkaInstallIT {
   }
 
   @Test
-  @Tag("main-job")
+  @Tag(Suite.MAIN_JOB)
   void kafkasOwnToolsFindTheControllersAndBrokersOfTheInventory() {
     assertThat(tools.quorum()).containsOnlyKeys(0, 1, 2, 3000, 3001, 3002);
     assertThat(tools.quorum().values())

@@ -1,5 +1,6 @@
 package io.groundwork.controller.lab;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -45,6 +46,14 @@ record KafkaTools(Lab lab, String bootstrap) {
           (former, state) -> former.equals("Observer") ? state : former);
     }
     return states;
+  }
+
+  /** Returns the ids of the controllers that vote. */
+  List<Integer> controllers() {
+    return quorum().entrySet().stream()
+        .filter(member -> !member.getValue().equals("Observer"))
+        .map(member -> member.getKey())
+        .toList();
   }
 
   /** Returns the host of the active controller, in a cluster with the lab's own ids. */

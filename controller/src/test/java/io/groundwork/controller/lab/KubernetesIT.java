@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Prepares hosts of both families for kubeadm, and checks the result with kubeadm itself. */
+@Tag(Suite.KUBERNETES)
 @OnLab(own = true)
 class KubernetesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

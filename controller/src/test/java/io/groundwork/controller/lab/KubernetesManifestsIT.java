@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies the manifests of the example inventories to a real API server of Kubernetes. */
+@Tag(Suite.KUBERNETES)
 @OnLab(own = true)
 class KubernetesManifestsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -6,6 +6,7 @@ import io.groundwork.controller.command.lab.LabScript;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadReport;
+import io.groundwork.controller.load.LostMessagesError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -103,7 +104,7 @@ public final class Lab implements AutoCloseable {
     asRoot("node1", "timeout 120 bash -c 'until " + connect + "; do sleep 0.3; done'");
   }
 
-  /** Marks the state of the hosts as unknown, after a failed test. */
+  /** Has the hosts restored before the next test: this one failed, or changes them for good. */
   void markDirty() {
     dirty = true;
   }
@@ -160,13 +161,19 @@ public final class Lab implements AutoCloseable {
     load.requireRunning();
     LoadReport report = load.end();
     System.out.println(change + ": " + report);
+    LostMessagesError.throwIfAny(Math.max(report.lost(), report.notConsumed()), report.toString());
     if (report.longestUnavailable().compareTo(STALL) > 0) {
       HostLogs.save(this, change);
     }
     assertThat(report.acknowledged()).as(report.toString()).isPositive();
-    assertThat(report.lost()).as(report.toString()).isZero();
-    assertThat(report.notConsumed()).as(report.toString()).isZero();
     return report;
+  }
+
+  /** Does the same for a change that clients must survive without an error. */
+  void endWithoutRefusal(KafkaLoad load, String change) throws InterruptedException {
+    LoadReport report = end(load, change);
+    assertThat(report.refused()).as(report.toString()).isZero();
+    assertThat(report.longestUnavailable()).isLessThan(Duration.ofSeconds(60));
   }
 
   /** Returns the addresses of the three brokers as host:port. */

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -38,7 +37,7 @@ final class LabExtension
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     String missing = missingRequirement();
     if (missing.isEmpty()) {
-      return timeLeft(context.getDisplayName());
+      return ConditionEvaluationResult.enabled("this machine can have a lab");
     }
     if (System.getenv("CI") != null) {
       throw new IllegalStateException("CI is set and lab tests cannot run: " + missing);
@@ -47,19 +46,6 @@ final class LabExtension
       System.out.println("skipped " + context.getDisplayName() + ": " + missing);
     }
     return ConditionEvaluationResult.disabled(missing);
-  }
-
-  /**
-   * Skips tests that would begin after the time in GROUNDWORK_TESTS_END, in seconds since 1970. CI
-   * sets it, because a run that exceeds its limit has no result at all.
-   */
-  private static ConditionEvaluationResult timeLeft(String test) {
-    String end = System.getenv("GROUNDWORK_TESTS_END");
-    if (end == null || Instant.now().getEpochSecond() < Long.parseLong(end)) {
-      return ConditionEvaluationResult.enabled("this machine can have a lab");
-    }
-    System.out.println("not run, because no time is left: " + test);
-    return ConditionEvaluationResult.disabled("no time is left");
   }
 
   @Override

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lab itself, on which all other lab tests rely. */
+@Tag(Suite.HOSTS)
 @OnLab
 class LabIT {
   private final Lab lab;

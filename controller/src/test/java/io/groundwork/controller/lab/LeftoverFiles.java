@@ -14,11 +14,11 @@ final class LeftoverFiles {
    */
   private static final String CHECK_COMPLETE =
       """
-      for tree in /opt/kafka/[0-9]* /opt/jdk/[0-9]* /opt/zookeeper/[0-9]*; do
+      for tree in /opt/kafka/[0-9]* /opt/jdk/[0-9]*; do
         test -f "/var/lib/groundwork/archives/$(echo "${tree#/}" | sed 's/-/--/g; s,/,-,g')"
       done
-      for product in kafka jdk zookeeper; do test -d "/opt/$product/current/"; done
-      for unit in kafka zookeeper; do
+      for product in kafka jdk; do test -d "/opt/$product/current/"; done
+      for unit in kafka kafka-controller; do
         tail -n 1 /etc/systemd/system/$unit.service | grep -qx 'WantedBy=multi-user.target'
       done
       grep -q '^num.io.threads=' /etc/kafka/server.properties

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * <p>The virtual machine is slow, so other tests run at the same time, except those that are {@link
  * UnderLoad}.
  */
+@Tag(Suite.MACHINES)
 @OnLab(own = true)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(UnderLoad.QUIET_MACHINE)

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Installs a real node_exporter and the resources of a playbook beside a running cluster, and
  * removes them again.
  */
+@Tag(Suite.HOSTS)
 @OnLab(LabState.INSTALLED)
 class NodeExporterIT {
   private static final String PLAYBOOK =

@@ -1,5 +1,6 @@
 package io.groundwork.controller.lab;
 
+import io.groundwork.controller.load.LostMessagesGuard;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(LabExtension.class)
+@ExtendWith({LostMessagesGuard.class, LabExtension.class})
 public @interface OnLab {
   /** State of the three hosts before the first test of the class. */
   LabState value() default LabState.BARE;

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Installs on labs with other settings, such as ids, ports, directories and sudo with a password.
  */
+@Tag(Suite.CHANGES)
 @OnLab(own = true)
 class OtherSettingsIT {
   private final Lab lab;

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs packages on hosts of both families, Debian and RPM. */
+@Tag(Suite.HOSTS)
 @OnLab(own = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackagesIT {

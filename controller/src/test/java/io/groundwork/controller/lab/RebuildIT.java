@@ -13,23 +13,26 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Reinstalls hosts of a running cluster and lets them rejoin it. */
+/** Reinstalls hosts of a running Kafka 4 cluster and lets them rejoin it. */
 @UnderLoad
-@OnLab(LabState.INSTALLED)
+@Tag(Suite.SCALING)
+@OnLab(LabState.KAFKA_4)
 class RebuildIT {
-  private static final Duration TIMEOUT = Duration.ofMinutes(8);
   private static final int MAX_ATTEMPTS = 6;
-  private static final String TOPICS =
-      "JAVA_HOME=/opt/jdk/current /opt/kafka/current/bin/kafka-topics.sh --bootstrap-server ";
+
   private final Lab lab;
+  private final Rebuilds rebuilds;
 
   RebuildIT(Lab lab) {
     this.lab = lab;
+    this.rebuilds = new Rebuilds(lab, lab.kafka4Inventory());
   }
 
   @Test
+  @Tag(Suite.CI)
   void aWipedMachineReturnsUnderLoadWithItsNewHostKey() throws Exception {
     List<String> started = serviceProcesses("node1", "node3");
     List<String> known = knownHosts();
@@ -38,18 +41,18 @@ class RebuildIT {
       String fingerprint = lab.sshFingerprint("node2");
       String former = fingerprintOf(line(known, "node2"));
 
-      CommandOutput installed = Groundwork.install(lab.inventory()).expectExit(4);
-      assertThat(failures(installed)).anySatisfy(f -> assertContains(f, fingerprint, former));
+      CommandOutput installed = rebuilds.run("install").expectExit(4);
+      assertThat(failures(installed)).anySatisfy(f -> assertThat(f).contains(fingerprint, former));
       assertThat(failures(installed)).anyMatch(f -> f.contains("groundwork rebuild --host node2"));
 
-      CommandOutput shown = rebuild("node2").expectExit(4);
-      assertThat(failures(shown)).anySatisfy(f -> assertContains(f, fingerprint, former));
+      CommandOutput shown = rebuilds.rebuild("node2").expectExit(4);
+      assertThat(failures(shown)).anySatisfy(f -> assertThat(f).contains(fingerprint, former));
       assertThat(failures(shown)).anyMatch(f -> f.contains("--host-key FINGERPRINT"));
-      assertThat(failures(rebuild("node2", "--host-key", former).expectExit(4)))
-          .anySatisfy(f -> assertContains(f, fingerprint, former));
+      assertThat(failures(rebuilds.rebuild("node2", "--host-key", former).expectExit(4)))
+          .anySatisfy(f -> assertThat(f).contains(fingerprint, former));
       assertThat(knownHosts()).isEqualTo(known);
 
-      rebuild("node2", "--host-key", fingerprint).expectExit(0);
+      rebuilds.rebuild("node2", "--host-key", fingerprint).expectExit(0);
       lab.end(load, "rebuild of a wiped machine");
     }
     assertThat(serviceProcesses("node1", "node3")).isEqualTo(started);
@@ -58,45 +61,49 @@ class RebuildIT {
     List<String> others = new ArrayList<>(known);
     others.remove(line(known, "node2"));
     assertThat(after).isEqualTo(others);
-    verify();
+    assertThat(KafkaTools.of(lab).controllers()).containsExactly(3000, 3001, 3002);
+    assertThat(rebuilds.run("install").expectExit(0).count("changed")).isZero();
+    rebuilds.verify();
   }
 
   @Test
   void aRemainingDataDiskIsReused() throws Exception {
-    String meta = lab.asRoot("node3", "cat /var/lib/kafka/meta.properties");
+    String meta = lab.asRoot("node3", "cat /var/lib/kafka{,-controller}/meta.properties");
     lab.script(
             "reimage",
             "node3",
             "--keep-data",
             "/var/lib/kafka",
             "--keep-data",
-            "/var/lib/zookeeper")
+            "/var/lib/kafka-controller")
         .expectExit(0);
-    lab.asRoot("node3", "chown -R 4711:4711 /var/lib/kafka; chown -R 4712:4712 /var/lib/zookeeper");
+    lab.asRoot("node3", "chown -R 4711:4711 /var/lib/kafka /var/lib/kafka-controller");
     String segment =
         lab.asRoot("node3", "stat -c '%i %u' /var/lib/kafka/" + LabState.TOPIC + "-0/*.log");
 
-    rebuild("node3", "--host-key", lab.sshFingerprint("node3")).expectExit(0);
+    rebuilds.rebuildWithNewKey("node3").expectExit(0);
 
-    assertThat(lab.asRoot("node3", "id -u kafka; id -u zookeeper")).isEqualTo("4711\n4712");
-    assertThat(lab.asRoot("node3", "cat /var/lib/kafka/meta.properties")).isEqualTo(meta);
+    assertThat(lab.asRoot("node3", "id -u kafka")).isEqualTo("4711");
+    assertThat(lab.asRoot("node3", "cat /var/lib/kafka{,-controller}/meta.properties"))
+        .isEqualTo(meta);
     assertThat(lab.asRoot("node3", "stat -c '%i %u' /var/lib/kafka/" + LabState.TOPIC + "-0/*.log"))
         .isEqualTo(segment);
-    verify();
+    rebuilds.verify();
   }
 
   @Test
   void idsMissingFromTheInventoryAreReadFromTheCluster() throws Exception {
     lab.script("reimage", "node1").expectExit(0);
     HostsYaml inventory =
-        lab.inventory().remove("/hosts/node1/kafka/id").remove("/hosts/node1/zookeeper/id");
+        lab.kafka4Inventory()
+            .remove("/hosts/node1/kafka/id")
+            .remove("/hosts/node1/kafka-controller/id");
 
-    rebuild(inventory, "node1", "--host-key", lab.sshFingerprint("node1")).expectExit(0);
+    new Rebuilds(lab, inventory).rebuildWithNewKey("node1").expectExit(0);
 
-    assertThat(lab.asRoot("node1", "cat /var/lib/zookeeper/myid")).isEqualTo("1");
-    assertThat(lab.asRoot("node1", "grep broker.id= /var/lib/kafka/meta.properties"))
-        .isEqualTo("broker.id=0");
-    verify();
+    assertThat(lab.asRoot("node1", "grep -h node.id= /var/lib/kafka{,-controller}/meta.properties"))
+        .isEqualTo("node.id=0\nnode.id=3000");
+    rebuilds.verify();
   }
 
   @Test
@@ -105,79 +112,50 @@ class RebuildIT {
     List<String> known = knownHosts();
     lab.asRoot("node1", "systemctl stop kafka");
     try {
-      CommandOutput refused =
-          rebuild("node2", "--host-key", lab.sshFingerprint("node2")).expectExit(3);
+      CommandOutput refused = rebuilds.rebuildWithNewKey("node2").expectExit(3);
       assertThat(failures(refused)).anyMatch(f -> f.contains("cannot do without this host"));
       assertThat(knownHosts()).isEqualTo(known);
       assertThat(lab.asRoot("node2", "ls /opt")).isEmpty();
     } finally {
       lab.asRoot("node1", "systemctl start kafka");
     }
-    CommandOutput back = rebuild("node2", "--host-key", lab.sshFingerprint("node2"));
+    CommandOutput back = rebuilds.rebuildWithNewKey("node2");
     for (int i = 0; i < MAX_ATTEMPTS && back.exit() == 3; i++) {
       // The returning broker's replicas are out of sync for a while. Each attempt waits up to 20 s.
-      back = rebuild("node2", "--host-key", lab.sshFingerprint("node2"));
+      back = rebuilds.rebuildWithNewKey("node2");
     }
     back.expectExit(0);
-    verify();
+    rebuilds.verify();
   }
 
   @Test
+  @Tag(Suite.CI)
   void aBrokerWithoutItsDataStartsOnlyWhenTheLossIsAccepted() {
-    topics("--create --topic alone --replica-assignment 1");
+    KafkaTools.of(lab).run("kafka-topics.sh", "--create --topic alone --replica-assignment 1");
     try {
       lab.asRoot("node2", "systemctl stop kafka; rm -r /var/lib/kafka");
       for (String command : List.of("plan", "start", "restart", "install")) {
-        CommandOutput refused =
-            Groundwork.run(command, "-i", inventoryFile(), "--output", "json").expectExit(3);
-        assertContains(
-            missingDataFinding(refused, "node2"), "alone-0", "groundwork rebuild --host node2");
+        CommandOutput refused = rebuilds.run(command).expectExit(3);
+        assertThat(Rebuilds.missingDataFinding(refused, "node2"))
+            .contains("alone-0", "groundwork rebuild --host node2");
         assertThat(refused.summary().path("changed").asInt()).isZero();
       }
       assertThat(lab.asRoot("node2", "systemctl is-active kafka || true")).isEqualTo("inactive");
-      assertThat(lab.asRoot("node2", "ls /var/lib")).doesNotContain("kafka");
+      assertThat(lab.asRoot("node2", "ls /var/lib").lines()).doesNotContain("kafka");
 
-      assertThat(rebuild("node2").expectExit(3).out()).contains("--lose alone");
+      assertThat(rebuilds.rebuild("node2").expectExit(3).out()).contains("--lose alone");
       assertThat(lab.asRoot("node2", "systemctl is-active kafka || true")).isEqualTo("inactive");
-      rebuild("node2", "--lose", "alone").expectExit(0);
-      verify();
+      rebuilds.rebuild("node2", "--lose", "alone").expectExit(0);
+      rebuilds.verify();
     } finally {
-      topics("--delete --topic alone");
+      KafkaTools.of(lab).run("kafka-topics.sh", "--delete --topic alone");
     }
-  }
-
-  @Test
-  void aTopicThatWasDeletedWhileTheBrokerWasAwayDoesNotBlockItsRebuild() {
-    topics("--create --topic deleted --replica-assignment 0:1:2");
-    lab.asRoot("node2", "systemctl stop kafka; rm -r /var/lib/kafka");
-    topics("--delete --topic deleted");
-
-    rebuild("node2").expectExit(0);
-    verify();
-  }
-
-  @Test
-  void aMemberWithoutItsDataReturnsOnlyByARebuild() {
-    lab.asRoot("node3", "systemctl stop zookeeper; rm -r /var/lib/zookeeper/*");
-
-    CommandOutput refused = Groundwork.install(lab.inventory()).expectExit(3);
-    assertContains(
-        missingDataFinding(refused, "node3"),
-        "/var/lib/zookeeper",
-        "groundwork rebuild --host node3");
-    assertThat(refused.summary().path("changed").asInt()).isZero();
-    assertThat(lab.asRoot("node3", "systemctl is-active zookeeper || true")).isEqualTo("inactive");
-    assertThat(lab.asRoot("node3", "ls /var/lib/zookeeper")).isEmpty();
-
-    rebuild("node3").expectExit(0);
-    assertThat(lab.asRoot("node3", "cat /var/lib/zookeeper/myid")).isEqualTo("3");
-    verify();
   }
 
   @Test
   void aHealthyMachineIsLeftAlone() {
     String before = programsAndSettings("node2");
-    CommandOutput whole = rebuild("node2").expectExit(0);
+    CommandOutput whole = rebuilds.rebuild("node2").expectExit(0);
 
     assertThat(whole.summary().path("changed").asInt()).isZero();
     assertThat(programsAndSettings("node2")).isEqualTo(before);
@@ -191,68 +169,23 @@ class RebuildIT {
     return lab.asRoot(node, "find /opt /etc -printf '%p %s %T@ %m %U %G\\n' | sort | sha256sum");
   }
 
-  private CommandOutput rebuild(String node, String... more) {
-    return rebuild(lab.inventory(), node, more);
-  }
-
-  private CommandOutput rebuild(HostsYaml inventory, String node, String... more) {
-    List<String> command =
-        Stream.concat(
-                Stream.of(
-                    "rebuild",
-                    "-i",
-                    inventory.write().toString(),
-                    "--host",
-                    node,
-                    "--output",
-                    "json"),
-                Stream.of(more))
-            .toList();
-    return Groundwork.start(command.toArray(String[]::new)).await(TIMEOUT);
-  }
-
-  private void verify() {
-    Groundwork.run("verify", "-i", lab.inventory().write().toString()).expectExit(0);
-  }
-
-  private void topics(String arguments) {
-    lab.asRoot("node1", TOPICS + lab.brokers().get(0) + " " + arguments);
-  }
-
-  private String inventoryFile() {
-    return lab.inventory().write().toString();
-  }
-
-  /**
-   * Returns the finding that a member's data is missing, which must be the only one of its kind.
-   */
-  private static String missingDataFinding(CommandOutput run, String node) {
-    List<JsonNode> gone =
-        run.events("finding").stream()
-            .filter(finding -> finding.path("check").asText().equals("data-gone"))
-            .toList();
-    assertThat(gone).hasSize(1);
-    assertThat(gone.get(0).path("host").asText()).isEqualTo(node);
-    assertThat(gone.get(0).path("level").asText()).isEqualTo("error");
-    return gone.get(0).toString();
-  }
-
   /** Returns the main process and the start time of each service on these hosts. */
   private List<String> serviceProcesses(String... nodes) {
     return Stream.of(nodes)
         .map(
             node ->
                 lab.asRoot(
-                    node, "systemctl show -p MainPID -p ActiveEnterTimestamp kafka zookeeper"))
+                    node,
+                    "systemctl show -p MainPID -p ActiveEnterTimestamp kafka kafka-controller"))
         .toList();
   }
 
   private List<String> knownHosts() throws IOException {
-    return Files.readAllLines(Path.of(lab.inventory().get("/ssh/known_hosts")));
+    return Files.readAllLines(Path.of(lab.kafka4Inventory().get("/ssh/known_hosts")));
   }
 
   private String line(List<String> known, String node) {
-    String address = lab.inventory().get("/hosts/" + node + "/address");
+    String address = lab.kafka4Inventory().get("/hosts/" + node + "/address");
     return known.stream().filter(l -> l.startsWith(address + " ")).findFirst().orElseThrow();
   }
 
@@ -275,9 +208,5 @@ class RebuildIT {
         .filter(e -> e.has("next") || e.path("event").asText().equals("failed"))
         .map(JsonNode::toString)
         .toList();
-  }
-
-  private static void assertContains(String text, String... words) {
-    assertThat(text).contains(words);
   }
 }

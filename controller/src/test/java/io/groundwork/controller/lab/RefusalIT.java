@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers problems that stop an install before the first change. */
+@Tag(Suite.HOSTS)
 @OnLab(value = LabState.BARE, eachTest = true)
 class RefusalIT {
   private final Lab lab;
@@ -66,7 +67,7 @@ class RefusalIT {
   }
 
   @Test
-  @Tag("main-job")
+  @Tag(Suite.MAIN_JOB)
   void aWrongDigestStopsTheRun() {
     assertRefused(lab.inventory().set("/components/kafka/sha512", "'" + "0".repeat(128) + "'"), 5);
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks the reports of past runs: HTML pages, the history command, and the records on the nodes.
  */
+@Tag(Suite.HOSTS)
 @OnLab(LabState.INSTALLED)
 @ExtendWith(HeadlessBrowser.class)
 class ReportIT {

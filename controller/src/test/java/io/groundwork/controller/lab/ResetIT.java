@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that a reset restores a host to its state before the install, except for what the reset
  * reports as left behind.
  */
+@Tag(Suite.HOSTS)
 @OnLab(value = LabState.BARE, eachTest = true)
 class ResetIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(8);

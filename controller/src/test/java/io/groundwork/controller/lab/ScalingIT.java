@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -15,18 +13,16 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Scales a cluster from three brokers and members to five and back to three. One of the two hosts
- * dies, the other is removed.
+ * Scales a Kafka 4 cluster from three brokers and controllers to five and back to three. One of the
+ * two hosts dies, the other is removed.
  */
 @UnderLoad
-@OnLab(LabState.INSTALLED)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Suite.SCALING)
+@OnLab(LabState.KAFKA_4)
 class ScalingIT {
   private static final List<String> THREE = List.of("node1", "node2", "node3");
   private static final String TOPIC = "scaled";
@@ -35,38 +31,43 @@ class ScalingIT {
       new LoadSettings(TOPIC, 6, 100, 100, Duration.ofMinutes(15));
   private static final Pattern REPLICAS = Pattern.compile("Replicas: ([0-9,]+)");
   private final Lab lab;
-  private ClusterTools tools;
+  private final KafkaTools tools;
 
   ScalingIT(Lab lab) {
     this.lab = lab;
-  }
-
-  @BeforeAll
-  void setUp(@TempDir Path directory) throws IOException {
-    tools = ClusterTools.in(directory);
-    lab.addHosts("5");
+    this.tools = KafkaTools.of(lab);
   }
 
   /** Returns an inventory of the first hosts. */
   private HostsYaml inventory(int hosts) {
-    HostsYaml inventory = lab.inventory();
-    for (int host = 5; host > hosts; host--) {
-      inventory.remove("/hosts/node" + host);
+    HostsYaml inventory = lab.kafka4Inventory();
+    for (int host = 4; host <= 5; host++) {
+      String path = "/hosts/node" + host;
+      if (host > hosts) {
+        inventory.remove(path);
+      } else {
+        inventory
+            .set(path + "/roles", "[kafka, kafka-controller]")
+            .set(path + "/kafka-controller/id", Integer.toString(2999 + host));
+      }
     }
     return inventory;
   }
 
   @Test
   void aClusterGrowsAndShrinksUnderLoadWithoutLosingAMessage() throws InterruptedException {
+    lab.addHosts("5");
     checkThatThreeHostsRemain();
-    try (KafkaLoad load = KafkaLoad.start(brokers(3), LOAD)) {
+    List<String> brokers = UnitHistory.processes(lab, "kafka.service", THREE);
+    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LOAD)) {
       addBrokerWithoutRestarts();
-      addMembers();
+      addControllers();
       rebalancePartitions();
       removeDeadHost();
       removeRunningHost();
       lab.end(load, "3 to 5 and back to 3");
     }
+    assertThat(UnitHistory.processes(lab, "kafka.service", THREE)).isEqualTo(brokers);
   }
 
   private void checkThatThreeHostsRemain() {
@@ -78,16 +79,16 @@ class ScalingIT {
 
   private void addBrokerWithoutRestarts() {
     HostsYaml four =
-        inventory(4).set("/hosts/node4/roles", "[kafka]").remove("/hosts/node4/zookeeper");
+        inventory(4).set("/hosts/node4/roles", "[kafka]").remove("/hosts/node4/kafka-controller");
     CommandOutput grown = Groundwork.install(four).expectExit(0);
     assertThat(grown.changedResources().stream().filter(c -> THREE.contains(c.split(" ", 2)[0])))
         .allMatch(c -> c.endsWith("/etc/hosts"));
   }
 
-  private void addMembers() {
+  private void addControllers() {
     Groundwork.install(inventory(5)).expectExit(0);
-    assertThat(modes(5)).containsOnlyOnce("leader").hasSize(5);
-    assertThat(lab.asRoot("node1", "cat /etc/zookeeper/zoo.cfg")).contains("server.5=");
+    assertThat(tools.controllers()).containsExactly(3000, 3001, 3002, 3003, 3004);
+    assertThat(Groundwork.install(inventory(5)).expectExit(0).count("changed")).isZero();
   }
 
   private void rebalancePartitions() {
@@ -114,9 +115,8 @@ class ScalingIT {
     CommandOutput output = remove("node5", 5, "--gone").expectExit(0);
     assertThat(output.text()).contains("must not start in this network");
     assertThat(output.hosts("unreachable")).containsExactly("node5");
-    assertThat(modes(4)).containsOnlyOnce("leader").hasSize(4);
-    assertThat(lab.asRoot("node1", "cat /etc/zookeeper/zoo.cfg /etc/hosts"))
-        .doesNotContain("server.5=", "node5");
+    assertThat(tools.controllers()).containsExactly(3000, 3001, 3002, 3003);
+    assertThat(lab.asRoot("node1", "cat /etc/hosts")).doesNotContain("node5");
     assertThat(replicas().keySet()).containsExactly(0, 1, 2, 3);
     assertThat(remove("node5", 5, "--gone").expectExit(0).count("changed")).isZero();
     assertThat(Groundwork.install(inventory(4)).expectExit(0).count("changed")).isZero();
@@ -127,23 +127,20 @@ class ScalingIT {
     assertThat(other.exit()).isEqualTo(5);
     assertThat(other.count("changed")).isZero();
     remove("node4", 4).expectExit(0);
-    assertThat(modes(3)).containsOnlyOnce("leader").hasSize(3);
+    assertThat(tools.controllers()).containsExactly(3000, 3001, 3002);
     assertThat(replicas().keySet()).containsExactly(0, 1, 2);
     assertEven();
     assertOnlyDataRemains();
     assertThat(remove("node4", 4).expectExit(0).count("changed")).isZero();
     remove("node4", 4, "--delete-data", "node4").expectExit(0);
-    assertThat(existing("node4", "/var/lib/kafka", "/var/log/kafka", "/opt/*")).isEmpty();
+    assertThat(existing("node4", "/var/lib/kafka*", "/var/log/kafka*", "/opt/*")).isEmpty();
     assertThat(Groundwork.install(inventory(3)).expectExit(0).count("changed")).isZero();
   }
 
   private void assertOnlyDataRemains() {
-    assertThat(
-            existing(
-                "node4", "/etc/kafka", "/etc/zookeeper", "/opt/*", "/etc/systemd/system/*.service"))
-        .doesNotContain("/opt", "kafka", "zookeeper");
-    assertThat(existing("node4", "/var/lib/kafka/meta.properties", "/var/lib/zookeeper/myid"))
-        .contains("meta.properties", "myid");
+    assertThat(existing("node4", "/etc/kafka*", "/opt/*", "/etc/systemd/system/*.service"))
+        .doesNotContain("/opt", "kafka");
+    assertThat(existing("node4", "/var/lib/kafka{,-controller}/meta.properties")).hasLineCount(2);
     assertThat(lab.asRoot("node4", "cat /etc/hosts")).contains("node4").doesNotContain("node1");
   }
 
@@ -162,55 +159,20 @@ class ScalingIT {
   private void assertEven() {
     assertThat(replicas().values().stream().mapToInt(n -> n).summaryStatistics())
         .satisfies(of -> assertThat(of.getMax() - of.getMin()).isLessThanOrEqualTo(1));
-    String bootstrap = brokers(3).get(0);
     for (String entity : List.of("topics", "brokers")) {
-      CommandOutput output =
-          tools.kafka(
-              "kafka-configs.sh",
-              "--bootstrap-server",
-              bootstrap,
-              "--describe",
-              "--entity-type",
-              entity);
-      assertThat(output.expectExit(0).out()).doesNotContain("throttled");
+      assertThat(tools.run("kafka-configs.sh", "--describe --entity-type " + entity))
+          .doesNotContain("throttled");
     }
   }
 
   /** Returns by broker id how many replicas of the load's topic each broker holds. */
   private Map<Integer, Integer> replicas() {
-    CommandOutput output =
-        tools.kafka(
-            "kafka-topics.sh",
-            "--bootstrap-server",
-            brokers(3).get(0),
-            "--describe",
-            "--topic",
-            TOPIC);
     Map<Integer, Integer> counts = new TreeMap<>();
-    Matcher lines = REPLICAS.matcher(output.expectExit(0).out());
+    Matcher lines = REPLICAS.matcher(tools.run("kafka-topics.sh", "--describe --topic " + TOPIC));
     while (lines.find()) {
       Arrays.stream(lines.group(1).split(","))
           .forEach(id -> counts.merge(Integer.valueOf(id), 1, Integer::sum));
     }
     return counts;
-  }
-
-  private List<String> brokers(int hosts) {
-    return addresses(hosts).map(address -> address + ":9092").toList();
-  }
-
-  /** Returns the modes of those of the first hosts that serve. */
-  private List<String> modes(int hosts) {
-    return addresses(hosts)
-        .map(address -> tools.mode(address, 2181))
-        .filter(mode -> !mode.isEmpty())
-        .toList();
-  }
-
-  private Stream<String> addresses(int hosts) {
-    HostsYaml inventory = inventory(5);
-    return Stream.of(1, 2, 3, 4, 5)
-        .limit(hosts)
-        .map(host -> inventory.get("/hosts/node" + host + "/address"));
   }
 }

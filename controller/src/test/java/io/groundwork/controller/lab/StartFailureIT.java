@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them. The error must name the cause, and the support archive must contain what a colleague needs,
  * without secrets.
  */
+@Tag(Suite.CHANGES)
 @OnLab
 class StartFailureIT {
   private static final Duration LIMIT = Duration.ofMinutes(6);

@@ -30,6 +30,28 @@ final class UnitHistory {
     return nodes.stream().map(node -> lab.asRoot(node, show)).toList();
   }
 
+  /** Returns the command line of the unit's main process. */
+  static String commandLine(Lab lab, String unit, String node) {
+    return lab.asRoot(
+        node, "tr '\\0' ' ' </proc/$(systemctl show -p MainPID --value " + unit + ")/cmdline");
+  }
+
+  /** Returns systemd's exposure level of the unit on node1, from 0 (safe) to 10 (unsafe). */
+  static double exposure(Lab lab, String unit) {
+    String output = lab.asRoot("node1", "systemd-analyze security --no-pager " + unit);
+    Matcher level = Pattern.compile("exposure level for .*: ([0-9.]+) ").matcher(output);
+    if (!level.find()) {
+      throw new AssertionError(output);
+    }
+    return Double.parseDouble(level.group(1));
+  }
+
+  /** Returns the restarts on the three hosts that followed this many stops and starts. */
+  static List<String> restartsAfter(Lab lab, String unit, int known) {
+    List<UnitChange> all = of(lab, unit, Lab.NODES);
+    return restarts(all.subList(known, all.size()));
+  }
+
   /** Returns all stops and starts on these hosts, ordered by time. */
   static List<UnitChange> of(Lab lab, String unit, List<String> nodes) {
     List<UnitChange> changes = new ArrayList<>();

@@ -80,7 +80,8 @@ public final class KafkaLoad implements AutoCloseable {
     try (KafkaLoad load =
         start(brokers, new LoadSettings(topic, 3, 100, 100, Duration.ofMinutes(1)))) {
       LoadReport report = load.end();
-      if (report.acknowledged() == 0 || report.lost() > 0) {
+      LostMessagesError.throwIfAny(report.lost(), report.toString());
+      if (report.acknowledged() == 0) {
         throw new AssertionError(report.toString());
       }
     }
