@@ -41,7 +41,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <ascii-table.version>1.12.1</ascii-table.version>
-    <!-- Tests on real hosts: those of the main job run in every build, all others in the profile full. -->
+    <!-- Tests on real hosts: those of the main job run in every build, the others with -Dsuite=NAME or -Pfull. -->
     <!-- What is configured wins over -DskipTests, so that must be asked for here. -->
     <skipTests>false</skipTests>
     <surefire.skip>${skipTests}</surefire.skip>
@@ -376,12 +376,44 @@
 
   <profiles>
     <profile>
-      <!-- All tests on real hosts that other builds leave out, and no unit tests. -->
+      <!-- -Dsuite=NAME: the lab tests of a suite, without those that CI runs, and no unit tests. -->
+      <id>suite</id>
+      <activation>
+        <property><name>suite</name></property>
+      </activation>
+      <properties>
+        <it.groups>${suite}</it.groups>
+        <it.excludedGroups>main-job,ci</it.excludedGroups>
+        <surefire.skip>true</surefire.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dsuite=ci: the lab tests that CI runs after those of the main job. -->
+      <id>suite-ci</id>
+      <activation>
+        <property><name>suite</name><value>ci</value></property>
+      </activation>
+      <properties>
+        <it.excludedGroups>main-job</it.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dit.test=MyIT: these lab tests, whatever their tags, and no unit tests. -->
+      <id>named-tests</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <it.groups/>
+        <it.excludedGroups/>
+        <surefire.skip>true</surefire.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- All tests. -->
       <id>full</id>
       <properties>
         <it.groups/>
-        <it.excludedGroups>main-job</it.excludedGroups>
-        <surefire.skip>true</surefire.skip>
       </properties>
     </profile>
   </profiles>

@@ -290,6 +290,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skipTests>${skipTests}</skipTests>
+          <!-- A misspelt suite must not pass. -->
+          <failIfNoTests>true</failIfNoTests>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>
