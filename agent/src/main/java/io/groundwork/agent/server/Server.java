@@ -1,6 +1,7 @@
 package io.groundwork.agent.server;
 
 import io.groundwork.agent.history.RunHistory;
+import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.handler.QueryHandler;
 import io.groundwork.agent.server.RequestHandler.ReplySink;
@@ -193,7 +194,8 @@ public final class Server {
       FrameWriter<Reply> writer, int protocol, String digest, AgentDirectory agentDirectory)
       throws IOException {
     long pid = ProcessHandle.current().pid();
-    writer.send(0, new Reply.Hello(protocol, digest, pid, agentDirectory.hasProbe()));
+    StoredFormat records = StoredFormat.of(agentDirectory.path());
+    writer.send(0, new Reply.Hello(protocol, digest, pid, agentDirectory.hasProbe(), records));
   }
 
   /** Creates daemon threads, which do not keep the agent alive. */

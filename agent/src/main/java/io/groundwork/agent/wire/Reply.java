@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
+import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.Drift;
 import java.util.List;
@@ -16,8 +17,10 @@ public sealed interface Reply {
    *
    * @param digest digest of the agent, as given at its start
    * @param probe whether the probe's program is on the node
+   * @param records the format of the records on the node
    */
-  record Hello(int protocol, String digest, long pid, boolean probe) implements Reply {}
+  record Hello(int protocol, String digest, long pid, boolean probe, StoredFormat records)
+      implements Reply {}
 
   /** The facts of the node. */
   record CollectedFacts(Facts facts) implements Reply {}

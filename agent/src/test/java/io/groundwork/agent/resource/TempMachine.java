@@ -191,6 +191,10 @@ final class TempMachine implements CommandRunner {
         put("/proc/swaps", SWAPS);
         yield new CommandResult(0, "");
       }
+      case "swapon" -> {
+        put("/proc/swaps", SWAPS + argv.get(argv.size() - 1) + " partition 8388604 0 -2\n");
+        yield new CommandResult(0, "");
+      }
       case "rmmod" -> {
         Files.deleteIfExists(at("/sys/module/" + argv.get(2) + "/initstate"));
         yield new CommandResult(0, "");
@@ -220,7 +224,8 @@ final class TempMachine implements CommandRunner {
         yield new CommandResult(0, "");
       }
       case "systemd-tmpfiles" -> {
-        put(HUGE_PAGES, "always madvise [never]\n");
+        String use = Files.readString(at(argv.get(2))).strip().replaceFirst("(?s).* ", "");
+        put(HUGE_PAGES, "always madvise never\n".replace(use, "[" + use + "]"));
         yield new CommandResult(0, "");
       }
       default -> throw new AssertionError("not scripted: " + argv);

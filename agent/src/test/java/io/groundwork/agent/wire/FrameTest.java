@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
@@ -99,7 +100,7 @@ class FrameTest {
     assertRoundTrip(Reply.class, new Reply.CollectedFacts(facts));
     assertRoundTrip(Reply.class, new Reply.Applied(3, Drift.of("mode", "0600", "0644"), 12, ""));
     assertRoundTrip(Reply.class, new Reply.Answered(new Answer.Tree(Map.of("/a", "ü€😀"))));
-    assertRoundTrip(Reply.class, new Reply.Hello(1, "abc", 4711, true));
+    assertRoundTrip(Reply.class, new Reply.Hello(1, "abc", 4711, true, new StoredFormat(1)));
   }
 
   @Test

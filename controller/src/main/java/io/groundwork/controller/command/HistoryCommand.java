@@ -133,7 +133,7 @@ final class HistoryCommand implements Callable<Integer> {
     Deque<RunLog> wanted = new ArrayDeque<>();
     for (int i = logs.size() - 1; i >= 0 && wanted.size() < last; i--) {
       RunLog log = RunLog.glance(logs.get(i));
-      boolean of = cluster == null || log.cluster().equals(cluster);
+      boolean of = cluster == null || log.format().isNewer() || log.cluster().equals(cluster);
       if (of && (inventory == null || log.inventory().equals(inventory))) {
         wanted.addFirst(log);
       }
@@ -143,7 +143,9 @@ final class HistoryCommand implements Callable<Integer> {
 
   private static Event past(RunLog log) {
     String result = log.atWork() ? "still running" : "did not finish";
-    if (log.ended()) {
+    if (log.format().isNewer()) {
+      result = "not read: " + log.format().refusal();
+    } else if (log.ended()) {
       int exit = log.exit();
       result = ExitCodes.word(exit) + (exit == 0 ? "" : " (exit " + exit + ")");
     }

@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.Difference;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.report.Event;
@@ -14,6 +15,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.PlanFile;
 import io.groundwork.controller.report.history.LogEntry;
 import io.groundwork.controller.report.history.RunLog;
+import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +55,7 @@ public final class SavedPlan {
    * Reads a saved plan.
    *
    * @param version the version of Groundwork that would apply it
-   * @throws InvalidInputException if it is no plan, is damaged, or was made by another version
+   * @throws InvalidInputException if it is no plan, is damaged, or was made by a later version
    */
   public static SavedPlan read(Path file, String version) {
     if (!Files.isRegularFile(file)) {
@@ -81,13 +83,20 @@ public final class SavedPlan {
           file, "it is the log of a run", "Save a plan with 'groundwork plan --out FILE'.");
     }
     String other = log.first("start").text("version");
-    if (!other.equals(version)) {
+    if (isLater(other, version)) {
       throw unusable(
           file,
           "it was made by Groundwork " + other + ", and this is " + version,
-          "Make and review a new plan with this version.");
+          "Apply it with that version, or make and review a new plan with this one.");
     }
     return new SavedPlan(file, log);
+  }
+
+  /** A later version may plan steps that this one cannot compare; an earlier one does not. */
+  private static boolean isLater(String other, String version) {
+    Version saved = ServiceStartRecord.parseVersion(other);
+    Version own = ServiceStartRecord.parseVersion(version);
+    return saved != null && own != null && saved.compareTo(own) > 0;
   }
 
   private static InvalidInputException unusable(Path file, String why, String next) {

@@ -4,6 +4,7 @@ import io.groundwork.agent.annotation.Json;
 import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.inventory.Problem;
 import java.time.Instant;
@@ -158,7 +159,7 @@ public sealed interface Event {
   @Json(value = "start", logOnly = true)
   record RunStarted(int format, @Json(inline = true) RunInfo run) implements Event {
     public RunStarted(RunInfo run) {
-      this(1, run);
+      this(StoredFormat.CURRENT, run);
     }
   }
 

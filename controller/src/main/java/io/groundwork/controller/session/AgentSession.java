@@ -10,9 +10,11 @@ import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.wire.Preamble;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
+import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import java.util.List;
@@ -100,6 +102,14 @@ public final class AgentSession implements Session {
           "unexpected version of the agent",
           "the running agent has protocol " + hello.protocol() + " and digest " + hello.digest(),
           "Remove /var/lib/groundwork/agent on the host, then run the command again.");
+    }
+    if (hello.records().isNewer()) {
+      throw new SessionException(
+          host,
+          "a newer Groundwork manages this host",
+          AgentDirectory.PATH + ": " + hello.records().refusal(),
+          "Use the version of Groundwork that last changed the host, or a later one.",
+          ExitCodes.FAILED);
     }
     return hello;
   }

@@ -55,6 +55,19 @@ class SavedPlanTest extends InstallScenario {
     assertThat(scenario.journal.of("apply service broker.service")).hasSize(3);
   }
 
+  @Test
+  void aPlanOfAnEarlierVersionIsAppliedOnlyIfPlanningAgainGivesTheSameChanges() throws IOException {
+    scenario.differs("keeper", KEEPER_CONF, "content");
+    save(HostStates.of(4));
+    scenario.run(new InstallCommand(SavedPlan.read(saved, "1.1")));
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.journal.of(" apply ")).isNotEmpty();
+
+    scenario.nodes.get("b").differs(BROKER_CONF, "content");
+    scenario.run(new InstallCommand(SavedPlan.read(saved, "1.1")));
+    assertThat(scenario.exit()).isEqualTo(3);
+  }
+
   /** Ids of a new cluster are random, and would otherwise differ from the reviewed ones. */
   @Test
   void aPlanKeepsTheRandomValuesOfItsHosts() throws IOException {
@@ -136,7 +149,8 @@ class SavedPlanTest extends InstallScenario {
     save(HostStates.of(4));
     String text = Files.readString(saved);
 
-    assertRefused(text, "2", "made by Groundwork 1, and this is 2");
+    assertRefused(text, "0.9", "made by Groundwork 1, and this is 0.9");
+    assertRefused(text.replace("\"format\":1", "\"format\":2"), "2", "it has format 2");
     assertRefused(text.substring(0, text.length() / 2), VERSION, "damaged or incomplete");
     assertRefused(without(text, "/etc/exports"), VERSION, "damaged or incomplete");
     assertRefused(without(text, "\"event\":\"plan\""), VERSION, "the log of a run");

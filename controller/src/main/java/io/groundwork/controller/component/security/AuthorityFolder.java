@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.LocalPaths;
@@ -89,6 +90,7 @@ record AuthorityFolder(Path path) {
 
   private <T> T read(Reading<T> reading) {
     try {
+      requireKnownFormat();
       return reading.read();
     } catch (IOException e) {
       String why =
@@ -103,8 +105,19 @@ record AuthorityFolder(Path path) {
     }
   }
 
+  private void requireKnownFormat() throws IOException {
+    StoredFormat format = StoredFormat.of(path);
+    if (format.isNewer()) {
+      throw new InvalidInputException(
+          "certificate authority",
+          path + ": " + format.refusal(),
+          "Use the version of Groundwork that wrote the folder, or a later one.");
+    }
+  }
+
   /** Creates an authority whose files only the operator can read. Keeps the users' passwords. */
   void create(String cluster) throws IOException {
+    requireKnownFormat();
     CertificateAuthority authority = CertificateAuthority.create(cluster, Instant.now());
     Files.createDirectories(
         path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -3,6 +3,8 @@ package io.groundwork.controller.report.history;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.RunLogWriter;
 import java.io.BufferedReader;
@@ -35,12 +37,26 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
 
   private static final String TIME = "yyyyMMdd-HHmmss";
 
-  /** Reads the complete log. */
+  /**
+   * Reads the complete log.
+   *
+   * @throws InvalidInputException if it has a newer format
+   */
   public static RunLog read(Path file) throws IOException {
-    return read(file, Set.of());
+    RunLog log = read(file, Set.of());
+    if (log.format().isNewer()) {
+      throw new InvalidInputException(
+          file.toString(),
+          log.format().refusal(),
+          "Open it with Groundwork " + log.first("start").text("version") + " or a later version.");
+    }
+    return log;
   }
 
-  /** Reads only the events that show who started the run and how it ended. */
+  /**
+   * Reads only the events that show who started the run and how it ended. Of a log in a newer
+   * format, it reads only the first.
+   */
   public static RunLog glance(Path file) throws IOException {
     return read(file, Set.of("start", "inventory", "summary"));
   }
@@ -59,6 +75,9 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
             damaged++;
           } else {
             entries.add(entry);
+            if (format(entry).isNewer()) {
+              break;
+            }
           }
         }
       }
@@ -81,6 +100,15 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
     } catch (IOException e) {
       return null;
     }
+  }
+
+  private static StoredFormat format(LogEntry entry) {
+    return new StoredFormat(entry.kind().equals("start") ? entry.number("format") : 1);
+  }
+
+  /** Returns the format in which the log was written. */
+  public StoredFormat format() {
+    return format(first("start"));
   }
 
   /** Returns the id of the run. */

@@ -1,0 +1,38 @@
+package io.groundwork.controller.lab;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Runs version 1.0.0. It is taken from this repository's history, and builds itself once. */
+final class ReleasedVersion {
+  private static final String COMMIT = "bd64e11c";
+  private static final Path TREE = Lab.sources().resolve("controller/target/released-" + COMMIT);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+  private static final String EXTRACT =
+      """
+      set -euo pipefail
+      [ ! -d "$2" ] || exit 0
+      git -C "$1" cat-file -e "$3" || { echo "this clone lacks $3: run git fetch --unshallow"; exit 1; }
+      rm -rf "$2.part"; mkdir "$2.part"
+      git -C "$1" archive "$3" | tar -x -C "$2.part"
+      mv "$2.part" "$2"
+      """;
+
+  private ReleasedVersion() {}
+
+  /** Runs a command and waits for its end. */
+  static CommandOutput run(String... arguments) {
+    List<String> extract =
+        List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", TREE + "", COMMIT);
+    RunningCommand.start(Map.of(), extract).await(TIMEOUT).expectExit(0);
+    Stream<String> launcher = Stream.of(TREE.resolve("groundwork").toString());
+    return RunningCommand.start(
+            Map.of("GROUNDWORK_BUILD", "yes"),
+            Stream.concat(launcher, Stream.of(arguments)).toList())
+        .await(TIMEOUT);
+  }
+}

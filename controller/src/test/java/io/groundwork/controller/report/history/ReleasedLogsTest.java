@@ -1,0 +1,63 @@
+package io.groundwork.controller.report.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.fixture.ReleasedSamples;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.page.RunPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads a run log and a saved plan of version 1.0.0. */
+class ReleasedLogsTest {
+  private static final String RUN = "20261226-010629-install-15200";
+  private static final Path LOG = ReleasedSamples.path("runs/" + RUN + ".jsonl");
+  private static final Path PLAN = ReleasedSamples.path("threads.plan");
+
+  @Test
+  void everyLineOfARunLogIsRead() throws IOException {
+    RunLog log = RunLog.read(new RunLogs(LOG.getParent()).find(RUN));
+
+    assertThat(log.damaged()).isZero();
+    assertThat(log.entries()).hasSameSizeAs(Files.readAllLines(LOG));
+    assertThat(List.of(log.command(), log.cluster(), log.who(), log.exit(), log.millis()))
+        .containsExactly("install", "lead", "root@vm", 0, 109_051L);
+    assertThat(log.of("resource"))
+        .filteredOn(resource -> resource.text("outcome").equals("changed"))
+        .hasSize(96);
+  }
+
+  @Test
+  void aRunLogIsShownAsAPage() throws IOException {
+    assertThat(RunPage.render(RunLog.read(LOG), List.of()))
+        .contains(RUN, "node3", "/etc/kafka/server.properties", "produce and consume");
+  }
+
+  @Test
+  void aSavedPlanOpensInALaterVersion() throws IOException {
+    SavedPlan plan = SavedPlan.read(PLAN, "1.1.0");
+
+    assertThat(plan.inventory()).endsWith("/changed.yaml");
+    assertThat(plan.limit()).isEmpty();
+    assertThat(RunPage.render(RunLog.read(PLAN), List.of())).contains("num.io.threads=6");
+  }
+
+  @Test
+  void aNewerFormatIsNamedAndNotRead(@TempDir Path folder) throws IOException {
+    Path newer = folder.resolve("newer.jsonl");
+    Files.writeString(newer, Files.readString(PLAN).replace("\"format\":1", "\"format\":2"));
+
+    assertThatThrownBy(() -> RunLog.read(newer))
+        .isInstanceOf(InvalidInputException.class)
+        .hasMessageContaining(
+            "it has format 2, and this version of Groundwork reads up to format 1");
+    assertThat(RunLog.glance(newer).format().isNewer()).isTrue();
+    assertThat(RunLog.glance(newer).entries()).hasSize(1);
+  }
+}
