@@ -1,15 +1,16 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kubeadm.KubeadmConfig config
 apiVersion: ${config.api()}
 kind: ${config.joins() ? "JoinConfiguration" : "InitConfiguration"}
 nodeRegistration:
-  name: ${config.nodeName()}
+  name: ${YamlText.quotedIfNeeded(config.nodeName())}
   criSocket: ${config.socket()}
   kubeletExtraArgs: ${config.kubeletArguments()}
   taints: ${config.taints()}
 @if(config.joins())
 discovery:
   bootstrapToken:
-    apiServerEndpoint: "${config.endpoint()}"
+    apiServerEndpoint: ${YamlText.quoted(config.endpoint())}
     token: "@token@"
     caCertHashes: ["@ca-hash@"]
 @if(config.isControlPlane())
@@ -26,15 +27,15 @@ bootstrapTokens:
 apiVersion: ${config.api()}
 kind: ClusterConfiguration
 kubernetesVersion: v${config.version()}
-controlPlaneEndpoint: "${config.endpoint()}"
-imageRepository: ${config.imageRepository()}
+controlPlaneEndpoint: ${YamlText.quoted(config.endpoint())}
+imageRepository: ${YamlText.quotedIfNeeded(config.imageRepository())}
 @if(!config.dnsRepository().isEmpty())
 dns:
-  imageRepository: ${config.dnsRepository()}
+  imageRepository: ${YamlText.quotedIfNeeded(config.dnsRepository())}
 @endif
 networking:
-  podSubnet: ${config.settings().podNetwork().text()}
-  serviceSubnet: ${config.settings().serviceNetwork().text()}
+  podSubnet: ${YamlText.quotedIfNeeded(config.settings().podNetwork().text())}
+  serviceSubnet: ${YamlText.quotedIfNeeded(config.settings().serviceNetwork().text())}
 controllerManager:
   extraArgs: ${config.controllerArguments()}
 ---

@@ -1,3 +1,4 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kubeadm.PreflightConfig config
 @if(config.join())
 apiVersion: ${config.api()}
@@ -14,7 +15,7 @@ apiVersion: ${config.api()}
 kind: InitConfiguration
 @if(!config.address().isEmpty())
 localAPIEndpoint:
-  advertiseAddress: "${config.address()}"
+  advertiseAddress: ${YamlText.quoted(config.address())}
 @endif
 nodeRegistration:
   criSocket: ${config.socket()}

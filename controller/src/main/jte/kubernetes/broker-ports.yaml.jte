@@ -1,3 +1,4 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kuberneteskafka.BrokerNodePorts brokers
 @for(var port : brokers.ports())
 ---
@@ -6,7 +7,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: ${port.pod()}-external
-  namespace: "${brokers.service().namespace()}"
+  namespace: ${YamlText.quoted(brokers.service().namespace())}
 spec:
   type: NodePort
   selector:

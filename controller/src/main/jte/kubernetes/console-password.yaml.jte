@@ -1,15 +1,16 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kafkaconsole.ConsoleManifest console
 # Login of Kafka's console. Written by Groundwork from the inventory.
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: "${console.settings().namespace()}"
+  name: ${YamlText.quoted(console.settings().namespace())}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: ${console.name()}
-  namespace: "${console.settings().namespace()}"
+  namespace: ${YamlText.quoted(console.settings().namespace())}
 type: Opaque
 data:
-  password: "${console.encodedPassword()}"
+  password: ${YamlText.quoted(console.encodedPassword())}

@@ -1,15 +1,16 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kafkaconsole.ConsoleManifest console
 # Web console for Kafka. Written by Groundwork from the inventory.
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: "${console.settings().namespace()}"
+  name: ${YamlText.quoted(console.settings().namespace())}
 ---
 apiVersion: v1
 kind: Service
 metadata:
   name: ${console.name()}
-  namespace: "${console.settings().namespace()}"
+  namespace: ${YamlText.quoted(console.settings().namespace())}
 spec:
   type: NodePort
   selector:
@@ -21,7 +22,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: ${console.name()}
-  namespace: "${console.settings().namespace()}"
+  namespace: ${YamlText.quoted(console.settings().namespace())}
 spec:
   replicas: 1
   selector:
@@ -34,7 +35,7 @@ spec:
       @if(console.hasPassword())
       annotations:
         # Changes with the password, so that the pod restarts.
-        checksum/password: "${console.checksum()}"
+        checksum/password: ${YamlText.quoted(console.checksum())}
       @endif
     spec:
       enableServiceLinks: false
@@ -55,13 +56,13 @@ spec:
       @endif
       containers:
         - name: ${console.name()}
-          image: "${console.settings().image()}"
+          image: ${YamlText.quoted(console.settings().image())}
           env:
-            - {name: KAFKA_CLUSTERS_0_NAME, value: "${console.cluster()}"}
-            - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "${console.brokers()}"}
+            - {name: KAFKA_CLUSTERS_0_NAME, value: ${YamlText.quoted(console.cluster())}}
+            - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: ${YamlText.quoted(console.brokers())}}
             @if(console.hasPassword())
             - {name: AUTH_TYPE, value: LOGIN_FORM}
-            - {name: SPRING_SECURITY_USER_NAME, value: "${console.settings().user()}"}
+            - {name: SPRING_SECURITY_USER_NAME, value: ${YamlText.quoted(console.settings().user())}}
             - {name: SPRING_SECURITY_USER_PASSWORD, valueFrom: {secretKeyRef: {name: ${console.name()}, key: password}}}
             @else
             # There is no login, so nobody can change anything.

@@ -1,3 +1,4 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.pulsar.PulsarValues pulsar
 # Values for Pulsar's Helm chart ${pulsar.settings().chart().toString()}. Written by Groundwork from the inventory.
 components:
@@ -72,5 +73,5 @@ victoria-metrics-k8s-stack:
 extraDeploy:
   - apiVersion: v1
     kind: ConfigMap
-    metadata: {name: pulsar-groundwork, namespace: "${pulsar.settings().namespace()}"}
-    data: {revision: "${pulsar.revision()}"}
+    metadata: {name: pulsar-groundwork, namespace: ${YamlText.quoted(pulsar.settings().namespace())}}
+    data: {revision: ${YamlText.quoted(pulsar.revision())}}

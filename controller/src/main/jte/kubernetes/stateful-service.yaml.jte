@@ -1,17 +1,18 @@
+@import io.groundwork.inventory.tree.YamlText
 @import io.groundwork.controller.component.kubernetes.StatefulService
 @param StatefulService service
 # ${service.title()}. Written by Groundwork from the inventory.
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: "${service.namespace()}"
+  name: ${YamlText.quoted(service.namespace())}
 ---
 # The files that the pods read when they start.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: ${service.name()}
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 data:
   @for(var file : service.files())
   ${file.name()}: |
@@ -24,7 +25,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: ${service.name()}-permanent
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 immutable: true
 data:
   @for(var file : service.permanentFiles())
@@ -38,7 +39,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: ${service.headless()}
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 spec:
   clusterIP: None
   # The pods must find each other before they can be ready.
@@ -55,7 +56,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: ${service.name()}
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 spec:
   selector:
     app.kubernetes.io/name: ${service.name()}
@@ -69,7 +70,7 @@ apiVersion: ${service.disruptionApi()}
 kind: PodDisruptionBudget
 metadata:
   name: ${service.name()}
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 spec:
   maxUnavailable: 1
   selector:
@@ -80,7 +81,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: ${service.name()}
-  namespace: "${service.namespace()}"
+  namespace: ${YamlText.quoted(service.namespace())}
 spec:
   serviceName: ${service.headless()}
   replicas: ${service.replicas()}
@@ -102,7 +103,7 @@ spec:
         app.kubernetes.io/name: ${service.name()}
       annotations:
         # Changes with the files, so that the pods restart.
-        checksum/config: "${service.checksum()}"
+        checksum/config: ${YamlText.quoted(service.checksum())}
     spec:
       # Variables for each service of the namespace would change the configuration.
       enableServiceLinks: false
@@ -137,7 +138,7 @@ spec:
       @endif
       containers:
         - name: ${service.name()}
-          image: "${service.container().image()}"
+          image: ${YamlText.quoted(service.container().image())}
           command: [sh, ${StatefulService.CONFIG}/start.sh]
           env:
             @for(var variable : service.container().environment())
@@ -187,7 +188,7 @@ spec:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        storageClassName: "${service.storage().storageClass()}"
+        storageClassName: ${YamlText.quoted(service.storage().storageClass())}
         resources:
           requests:
             storage: ${service.storage().size().text()}

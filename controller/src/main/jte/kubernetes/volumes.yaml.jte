@@ -1,3 +1,4 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kubernetes.StaticVolumes storage
 # ${storage.title()}. Written by Groundwork from the inventory.
 @for(var name : storage.classes())
@@ -7,7 +8,7 @@
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  name: "${name}"
+  name: ${YamlText.quoted(name)}
 # The volumes exist already: those below.
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Retain
@@ -19,13 +20,13 @@ volumeBindingMode: WaitForFirstConsumer
 apiVersion: v1
 kind: PersistentVolume
 metadata:
-  name: "${volume.name()}"
+  name: ${YamlText.quoted(volume.name())}
   @if(!volume.purpose().isEmpty())
   labels:
-    app.kubernetes.io/component: "${volume.purpose()}"
+    app.kubernetes.io/component: ${YamlText.quoted(volume.purpose())}
   @endif
 spec:
-  storageClassName: "${volume.storageClass()}"
+  storageClassName: ${YamlText.quoted(volume.storageClass())}
   capacity:
     storage: ${volume.size().text()}
   accessModes: [ReadWriteOnce]
@@ -33,17 +34,17 @@ spec:
   persistentVolumeReclaimPolicy: Retain
   @if(volume.isNfs())
   nfs:
-    server: "${volume.server()}"
-    path: "${volume.path()}"
+    server: ${YamlText.quoted(volume.server())}
+    path: ${YamlText.quoted(volume.path())}
   @else
   local:
-    path: "${volume.path()}"
+    path: ${YamlText.quoted(volume.path())}
   nodeAffinity:
     required:
       nodeSelectorTerms:
         - matchExpressions:
             - key: kubernetes.io/hostname
               operator: In
-              values: ["${volume.node()}"]
+              values: [${YamlText.quoted(volume.node())}]
   @endif
 @endfor

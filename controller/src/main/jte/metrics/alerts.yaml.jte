@@ -1,8 +1,9 @@
+@import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.metrics.MonitoringFiles files
 # Written by Groundwork from the inventory of ${files.cluster()}, for Prometheus' rule_files.
 !{var c = files.selection();}
 groups:
-  - name: ${files.cluster()}
+  - name: ${YamlText.quotedIfNeeded(files.cluster())}
     rules:
       - alert: EndpointDown
         expr: 'up{${c}} == 0'

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.init;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,7 +104,7 @@ final class StarterArchives {
           file.resolveSibling(file.getFileName().toString().replace(version, "{version}"))
               .toString();
     }
-    lines.add("archive: \"" + archive + "\"");
+    lines.add("archive: " + YamlText.quoted(archive.replace("${", "$${")));
     if (!Files.exists(Path.of(file + ".sha512")) && !Files.exists(Path.of(file + ".sha256"))) {
       lines.add("sha256: " + sha256(file));
     }

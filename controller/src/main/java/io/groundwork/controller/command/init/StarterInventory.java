@@ -6,6 +6,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.bind.DidYouMean;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
+import io.groundwork.inventory.tree.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class StarterInventory {
         %s"""
         .formatted(
             documentation(),
-            arguments.user(),
+            YamlText.quotedIfNeeded(arguments.user()),
             login(),
             starter.components(new StarterArchives(archives)),
             starter.hosts(arguments.hosts()));
@@ -123,7 +124,7 @@ public final class StarterInventory {
   private List<String> placeholders(String component) {
     return fields(component).stream()
         .filter(SettingField::required)
-        .map(field -> field.key() + ": \"<" + field.doc() + ">\"")
+        .map(field -> field.key() + ": " + YamlText.quoted("<" + field.doc() + ">"))
         .toList();
   }
 
@@ -137,7 +138,7 @@ public final class StarterInventory {
     for (HostArgument host : hosts) {
       int members = Math.min(missing, host.count());
       boolean all = members == host.count();
-      String address = "address: \"" + host.address() + "\"";
+      String address = "address: " + YamlText.quoted(host.address());
       String ids = host.count() == 1 ? ids(host, all ? roles : others, position) : "";
       text.append(line(host.first(host.count()), address, all ? roles : others, ids));
       if (!all && members > 0 && !quorums.isEmpty()) {

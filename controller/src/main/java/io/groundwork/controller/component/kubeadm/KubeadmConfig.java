@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubeadm;
 
 import io.groundwork.controller.component.Templates;
+import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.Cidr;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,7 +45,7 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
   /** Returns where the API server on this node listens, as a YAML map. */
   public String localEndpoint() {
     String address = node.ownAddress();
-    return address.isEmpty() ? "{}" : "{advertiseAddress: \"" + address + "\"}";
+    return address.isEmpty() ? "{}" : "{advertiseAddress: " + YamlText.quoted(address) + "}";
   }
 
   /**
@@ -75,10 +76,16 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
   private String yaml(Map<String, String> arguments) {
     return api().equals(LISTS)
         ? arguments.entrySet().stream()
-            .map(each -> "{name: " + each.getKey() + ", value: \"" + each.getValue() + "\"}")
+            .map(
+                each ->
+                    "{name: "
+                        + each.getKey()
+                        + ", value: "
+                        + YamlText.quoted(each.getValue())
+                        + "}")
             .collect(Collectors.joining(", ", "[", "]"))
         : arguments.entrySet().stream()
-            .map(each -> each.getKey() + ": \"" + each.getValue() + "\"")
+            .map(each -> each.getKey() + ": " + YamlText.quoted(each.getValue()))
             .collect(Collectors.joining(", ", "{", "}"));
   }
 
@@ -99,8 +106,8 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
     int colon = text.lastIndexOf(':');
     String[] label = text.substring(0, colon).split("=", 2);
     String value = label.length == 1 ? "" : label[1];
-    return "{key: \"%s\", value: \"%s\", effect: %s}"
-        .formatted(label[0], value, text.substring(colon + 1));
+    return "{key: %s, value: %s, effect: %s}"
+        .formatted(YamlText.quoted(label[0]), YamlText.quoted(value), text.substring(colon + 1));
   }
 
   public String version() {

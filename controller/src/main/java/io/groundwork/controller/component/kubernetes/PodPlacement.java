@@ -5,6 +5,7 @@ import io.groundwork.controller.component.kubeadm.KubeadmSettings.Node;
 import io.groundwork.controller.component.kubeadm.KubernetesCluster;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.tree.YamlText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -29,7 +30,8 @@ public record PodPlacement(List<Host> hosts) {
   /** Returns the names of the nodes, each in quotes, separated by commas. */
   public String nodeList() {
     return String.join(
-        ", ", hosts.stream().map(host -> '"' + KubernetesCluster.nodeName(host) + '"').toList());
+        ", ",
+        hosts.stream().map(host -> YamlText.quoted(KubernetesCluster.nodeName(host))).toList());
   }
 
   /** Returns the tolerations for the taints of all these nodes, each as a YAML map. */
@@ -54,8 +56,11 @@ public record PodPlacement(List<Host> hosts) {
     String label = taint.substring(0, Math.max(0, taint.lastIndexOf(':')));
     int equals = label.indexOf('=');
     return equals < 0
-        ? "{key: \"%s\", operator: Exists, effect: %s}".formatted(label, effect)
-        : "{key: \"%s\", operator: Equal, value: \"%s\", effect: %s}"
-            .formatted(label.substring(0, equals), label.substring(equals + 1), effect);
+        ? "{key: %s, operator: Exists, effect: %s}".formatted(YamlText.quoted(label), effect)
+        : "{key: %s, operator: Equal, value: %s, effect: %s}"
+            .formatted(
+                YamlText.quoted(label.substring(0, equals)),
+                YamlText.quoted(label.substring(equals + 1)),
+                effect);
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.Templates;
+import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,7 @@ public record StatefulService(
     /** Returns the command for the readiness probe as a YAML list. */
     public String readyCommandList() {
       return readyCommand.stream()
-          .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+          .map(YamlText::quoted)
           .collect(Collectors.joining(", ", "[", "]"));
     }
   }
@@ -99,7 +100,7 @@ public record StatefulService(
     public String yaml() {
       return isField
           ? "{name: %s, valueFrom: {fieldRef: {fieldPath: %s}}}".formatted(name, value)
-          : "{name: %s, value: \"%s\"}".formatted(name, value);
+          : "{name: %s, value: %s}".formatted(name, YamlText.quoted(value));
     }
   }
 
