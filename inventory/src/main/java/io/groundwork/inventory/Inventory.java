@@ -1,10 +1,10 @@
 package io.groundwork.inventory;
 
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -18,22 +18,38 @@ import java.util.function.Predicate;
  */
 public record Inventory(Path file, String cluster, Map<String, Host> hosts, List<Secret> secrets) {
 
+  public Inventory {
+    hosts = new HostMap(hosts);
+  }
+
   /** Returns the inventory with only the matching hosts, in the same order. */
   public Inventory filter(Predicate<Host> wanted) {
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
-    return new Inventory(file, cluster, Collections.unmodifiableMap(left), secrets);
+    return new Inventory(file, cluster, left, secrets);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
   public Inventory with(Host host) {
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
-    return new Inventory(file, cluster, Collections.unmodifiableMap(all), secrets);
+    return new Inventory(file, cluster, all, secrets);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */
   public List<Host> with(String component) {
-    return hosts.values().stream().filter(h -> h.has(component)).toList();
+    return ((HostMap) hosts)
+        .once(
+            component,
+            () -> List.copyOf(hosts.values().stream().filter(h -> h.has(component)).toList()));
+  }
+
+  /**
+   * Returns the result of a function, which is computed once for this inventory.
+   *
+   * @param function a constant, because it is the key of the result
+   */
+  public <T> T once(Function<Inventory, T> function) {
+    return ((HostMap) hosts).once(function, () -> function.apply(this));
   }
 }

@@ -48,7 +48,7 @@ public final class AcceptedLimitations {
     for (Host host : inventory.hosts().values()) {
       List<String> known = new ArrayList<>();
       for (Component component : components) {
-        if (host.has(component.schema().name())) {
+        if (!host.accept().isEmpty() && host.has(component.schema().name())) {
           known.addAll(component.requirements(inventory, host).waivers());
         }
       }

@@ -9,8 +9,12 @@ import io.groundwork.inventory.Secret;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +29,8 @@ public final class InventorySecrets {
   private static final Pattern QUOTED =
       Pattern.compile("(?:password|user_\\w+)=\"(?<value>[^\"]+)\"");
 
+  private static final Function<Inventory, List<Secret>> ALL = InventorySecrets::of;
+
   private InventorySecrets() {}
 
   /**
@@ -32,32 +38,45 @@ public final class InventorySecrets {
    * shown unmasked.
    */
   public static List<String> in(String text, Inventory inventory) {
-    return of(inventory).stream().map(Secret::reveal).filter(text::contains).distinct().toList();
+    return inventory.once(ALL).stream()
+        .map(Secret::reveal)
+        .filter(text::contains)
+        .distinct()
+        .toList();
   }
 
   /** Returns a function that masks the inventory's secrets in a text. */
   public static UnaryOperator<String> mask(Inventory inventory) {
-    return new Masker(of(inventory))::mask;
+    return new Masker(inventory.once(ALL))::mask;
   }
 
   /** Returns all secrets, in each encoding in which they may occur in a text. */
   private static List<Secret> of(Inventory inventory) {
     List<Secret> secrets = new ArrayList<>(inventory.secrets());
+    Set<Record> records = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Map<?, ?>> maps = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Host host : inventory.hosts().values()) {
-      host.settings().values().forEach(settings -> collect(settings, secrets));
+      host.settings().values().stream()
+          .filter(records::add)
+          .forEach(settings -> collect(settings, maps, secrets));
     }
     return secrets.stream()
-        .flatMap(secret -> SecretEncodings.of(secret.reveal()).stream())
+        .distinct()
+        .flatMap(secret -> encodings(secret.reveal()).stream())
         .distinct()
         .map(Secret::new)
         .toList();
   }
 
-  private static void collect(Record settings, List<Secret> into) {
+  /**
+   * @param seen the maps that were searched already, because hosts share most of them
+   */
+  private static void collect(Record settings, Set<Map<?, ?>> seen, List<Secret> into) {
     for (RecordComponent component : settings.getClass().getRecordComponents()) {
-      if (Map.class.isAssignableFrom(component.getType())) {
-        ((Map<?, ?>) value(settings, component))
-            .forEach((name, value) -> collect(String.valueOf(name), String.valueOf(value), into));
+      if (Map.class.isAssignableFrom(component.getType())
+          && value(settings, component) instanceof Map<?, ?> map
+          && seen.add(map)) {
+        map.forEach((name, value) -> collect(String.valueOf(name), String.valueOf(value), into));
       }
     }
   }
@@ -85,20 +104,15 @@ public final class InventorySecrets {
    * Lists the encodings in which a secret may occur in a text: as it is, escaped for a properties
    * file, and either of these escaped for JSON and YAML.
    */
-  private static final class SecretEncodings {
-    private SecretEncodings() {}
+  public static List<String> encodings(String secret) {
+    return Stream.of(secret, PropertiesFormat.value(secret.strip()))
+        .flatMap(form -> Stream.of(form, inJson(form)))
+        .filter(form -> !form.isEmpty())
+        .distinct()
+        .toList();
+  }
 
-    /** Returns each distinct encoding, the unchanged secret first. */
-    static List<String> of(String secret) {
-      return Stream.of(secret, PropertiesFormat.value(secret.strip()))
-          .flatMap(form -> Stream.of(form, inJson(form)))
-          .filter(form -> !form.isEmpty())
-          .distinct()
-          .toList();
-    }
-
-    private static String inJson(String text) {
-      return String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text));
-    }
+  private static String inJson(String text) {
+    return String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 }

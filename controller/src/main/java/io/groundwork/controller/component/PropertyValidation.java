@@ -5,9 +5,12 @@ import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Version;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -51,17 +54,36 @@ public record PropertyValidation(
       SettingProblems settings,
       Function<Host, Version> version,
       Function<Host, Map<String, String>> properties) {
+    Map<Property, Optional<Violation>> results = new HashMap<>();
+    IdentityHashMap<Map<String, String>, Boolean> plugIns = new IdentityHashMap<>();
     settings.checkProperties(
         properties,
         (host, name) -> {
           Map<String, String> all = properties.apply(host);
-          Violation violation = evaluate(name, all, version.apply(host), inventory);
-          return violation != null && violation.isWarning() && hasPlugIn(all) ? null : violation;
+          Property property =
+              new Property(
+                  name,
+                  all.getOrDefault(name, ""),
+                  version.apply(host).text(),
+                  all.containsKey(PROVIDERS));
+          Violation violation =
+              results
+                  .computeIfAbsent(property, p -> Optional.ofNullable(evaluate(p, inventory)))
+                  .orElse(null);
+          boolean isForPlugIn =
+              violation != null
+                  && violation.isWarning()
+                  && plugIns.computeIfAbsent(all, PropertyValidation::hasPlugIn);
+          return isForPlugIn ? null : violation;
         });
   }
 
-  private @Nullable Violation evaluate(
-      String name, Map<String, String> properties, Version version, Inventory inventory) {
+  /** Everything that a property's check depends on, so that hosts share the result. */
+  private record Property(String name, String value, String version, boolean hasProviders) {}
+
+  private @Nullable Violation evaluate(Property written, Inventory inventory) {
+    String name = written.name();
+    Version version = Version.parse(written.version());
     Version release = ServiceStartRecord.majorMinor(version);
     String property = withoutPrefix.apply(name);
     String prefix = name.substring(0, name.length() - property.length());
@@ -77,10 +99,10 @@ public record PropertyValidation(
     if (definition.isJavaOption()) {
       return new Violation(
           "'" + name + "' has no effect as a property",
-          "it is an option of Java: set JAVA_TOOL_OPTIONS=-D" + name + "=VALUE in the unit");
+          "it is an option of Java: add -D" + name + "=VALUE to jvm_options");
     }
-    String value = properties.getOrDefault(name, "");
-    boolean isFilledIn = value.contains("${") && properties.containsKey(PROVIDERS);
+    String value = written.value();
+    boolean isFilledIn = value.contains("${") && written.hasProviders();
     return isFilledIn || definition.accepts(value)
         ? null
         : new Violation(

@@ -27,7 +27,7 @@ public record RequiredPort(
     boolean clients) {
 
   public RequiredPort {
-    hosts = hosts.stream().distinct().sorted().toList();
+    hosts = hosts instanceof HostNames ? hosts : new HostNames(List.copyOf(hosts), List.of());
     networks = List.copyOf(networks);
   }
 
@@ -48,7 +48,7 @@ public record RequiredPort(
 
   /** Returns a copy that is open for these hosts, too. A host needs no rule for itself. */
   public RequiredPort from(Collection<Host> more) {
-    List<String> all = Stream.concat(hosts.stream(), more.stream().map(Host::name)).toList();
+    List<String> all = new HostNames(hosts, List.copyOf(more));
     return new RequiredPort(what, protocol, first, last, all, networks, clients);
   }
 

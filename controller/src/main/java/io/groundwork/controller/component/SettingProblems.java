@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +50,24 @@ public final class SettingProblems {
   public void checkProperties(
       Function<Host, Map<String, String>> properties,
       BiFunction<Host, String, @Nullable Violation> judge) {
-    Set<String> names = new TreeSet<>();
-    inventory.with(component).forEach(host -> names.addAll(properties.apply(host).keySet()));
-    for (String name : names) {
-      check(
-          host -> properties.apply(host).containsKey(name) ? judge.apply(host, name) : null,
-          "properties",
-          name);
+    List<Host> hosts = inventory.with(component);
+    Map<String, Map<Violation, List<Host>>> found = new TreeMap<>();
+    for (Host host : hosts) {
+      for (String name : properties.apply(host).keySet()) {
+        Violation violation = judge.apply(host, name);
+        if (violation != null) {
+          found
+              .computeIfAbsent(name, n -> new LinkedHashMap<>())
+              .computeIfAbsent(violation, v -> new ArrayList<>())
+              .add(host);
+        }
+      }
     }
+    found.forEach(
+        (name, violations) ->
+            violations.forEach(
+                (violation, where) ->
+                    report(violation, where, where.size() == hosts.size(), "properties", name)));
   }
 
   /**
@@ -78,6 +87,11 @@ public final class SettingProblems {
     }
     found.forEach(
         (violation, where) -> report(violation, where, where.size() == hosts.size(), keys));
+  }
+
+  /** Reports the problem, if there is one, of a setting that is the same on all hosts. */
+  public void checkShared(@Nullable Violation violation, String... keys) {
+    check(host -> violation, keys);
   }
 
   private void report(Violation violation, List<Host> where, boolean shared, String... keys) {

@@ -27,11 +27,14 @@ import io.groundwork.inventory.Problems;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
 public final class KafkaComponent implements ClusteredComponent {
+  private static final Function<Inventory, String> QUERY_HOST =
+      inventory -> Brokers.queryHost(inventory.with(Broker.NAME));
 
   @Override
   public ComponentSchema schema() {
@@ -80,9 +83,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
             .evidence(RunningProcess.evidence(Broker.UNIT, BrokerService.PROPERTIES));
     Plugins.require(requirements, settings, host);
-    return host.name().equals(Brokers.queryHost(inventory.with(Broker.NAME)))
-        ? requirements.probe()
-        : requirements;
+    return host.name().equals(inventory.once(QUERY_HOST)) ? requirements.probe() : requirements;
   }
 
   @Override

@@ -25,10 +25,14 @@ final class ClusterValidation {
   private static final String NODE = "[a-z0-9]([a-z0-9.-]*[a-z0-9])?";
 
   private final List<Host> nodes;
+  private final List<Host> controlPlanes;
+  private final Map<String, Host> overlapping;
   private final KubernetesClusterSettings cluster;
 
-  private ClusterValidation(List<Host> nodes, KubernetesClusterSettings cluster) {
-    this.nodes = nodes;
+  private ClusterValidation(Inventory inventory, KubernetesClusterSettings cluster) {
+    this.nodes = inventory.with(KubeNode.NAME);
+    this.controlPlanes = KubeNode.controlPlanes(inventory);
+    this.overlapping = PodSubnet.overlapping(cluster, nodes);
     this.cluster = cluster;
   }
 
@@ -46,12 +50,12 @@ final class ClusterValidation {
       settings.check(host -> unused(!of(host).taints().isEmpty(), "taints"), "taints");
       return;
     }
-    ClusterValidation validation = new ClusterValidation(nodes, cluster);
+    ClusterValidation validation = new ClusterValidation(inventory, cluster);
     settings.check(validation::shared, CLUSTER);
-    settings.check(host -> validation.endpoint(), CLUSTER, "endpoint");
-    settings.check(host -> validation.podNetwork(), CLUSTER, "pod_network");
-    settings.check(host -> validation.range(cluster.serviceNetwork()), CLUSTER, "service_network");
-    settings.check(host -> validation.files(), CLUSTER);
+    settings.checkShared(validation.endpoint(), CLUSTER, "endpoint");
+    settings.checkShared(validation.podNetwork(), CLUSTER, "pod_network");
+    settings.checkShared(validation.range(cluster.serviceNetwork()), CLUSTER, "service_network");
+    settings.checkShared(validation.files(), CLUSTER);
     settings.check(validation::pods, "pods");
     settings.check(ClusterValidation::labels, "labels");
     settings.check(ClusterValidation::taints, "taints");
@@ -78,13 +82,8 @@ final class ClusterValidation {
         : null;
   }
 
-  private List<Host> controlPlanes() {
-    return nodes.stream().filter(host -> of(host).controlPlane()).toList();
-  }
-
   /** Requires one definition of the cluster, and control planes for it. */
   private @Nullable Violation shared(Host host) {
-    List<Host> controlPlanes = controlPlanes();
     if (!cluster.equals(of(host).cluster())) {
       return new Violation(
           "cluster is not the same on all hosts", "set it only under components, for all hosts");
@@ -110,7 +109,7 @@ final class ClusterValidation {
   private @Nullable Violation endpoint() {
     String endpoint = cluster.endpoint();
     if (endpoint == null) {
-      return controlPlanes().size() > 1
+      return controlPlanes.size() > 1
           ? new Violation(
               "endpoint is missing: with several control planes, the nodes need one address for all"
                   + " API servers",
@@ -198,7 +197,8 @@ final class ClusterValidation {
           own + " is not a part of pod_network " + cluster.podNetwork(),
           "set a part of it, for example a /24");
     }
-    for (Host other : nodes) {
+    for (Host other :
+        overlapping.containsKey(host.name()) ? overlapping.values() : List.<Host>of()) {
       Cidr pods = other.equals(host) ? null : PodSubnet.of(cluster, other);
       if (pods != null && pods.overlaps(own)) {
         return new Violation(

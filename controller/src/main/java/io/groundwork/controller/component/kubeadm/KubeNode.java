@@ -6,8 +6,10 @@ import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.KubeadmSettings.Runtime;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
 record KubeNode(
     Host host, KubeadmSettings settings, KubernetesMinorVersion minorVersion, Facts facts) {
   static final String NAME = "kubeadm";
+
+  private static final Function<Inventory, List<Host>> CONTROL_PLANES =
+      inventory -> inventory.with(NAME).stream().filter(h -> settings(h).controlPlane()).toList();
   static final String MEMBER = "/etc/kubernetes/kubelet.conf";
   static final String BRIDGE = "/proc/sys/net/bridge";
   static final String CONTAINERD_SOCKET = "/run/containerd/containerd.sock";
@@ -27,6 +32,11 @@ record KubeNode(
 
   static KubeadmSettings settings(Host host) {
     return host.settings(NAME, KubeadmSettings.class);
+  }
+
+  /** Returns the hosts that are control planes. */
+  static List<Host> controlPlanes(Inventory inventory) {
+    return inventory.once(CONTROL_PLANES);
   }
 
   static KubeNode of(PlanContext planContext, Host host) {

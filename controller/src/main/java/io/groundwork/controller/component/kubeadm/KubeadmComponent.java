@@ -117,7 +117,7 @@ public final class KubeadmComponent implements ClusteredComponent {
    */
   private static List<RequiredPort> ports(Inventory inventory, Host host) {
     List<Host> nodes = inventory.with(KubeNode.NAME);
-    List<Host> planes = nodes.stream().filter(h -> KubeNode.settings(h).controlPlane()).toList();
+    List<Host> planes = KubeNode.controlPlanes(inventory);
     List<RequiredPort> openings = new ArrayList<>();
     openings.add(RequiredPort.tcp("kubelet's API", PreflightRules.KUBELET_PORT).from(planes));
     if (KubeNode.settings(host).controlPlane()) {

@@ -144,9 +144,9 @@ final class KubeadmValidation {
    */
   private static @Nullable Violation skew(Inventory inventory, Host host) {
     Version own = of(host).version();
-    for (Host other : inventory.with(KubeNode.NAME)) {
+    for (Host other : KubeNode.controlPlanes(inventory)) {
       Version control = of(other).version();
-      if (of(other).controlPlane() && own.compareTo(control) > 0) {
+      if (own.compareTo(control) > 0) {
         return new Violation(
             "version "
                 + own

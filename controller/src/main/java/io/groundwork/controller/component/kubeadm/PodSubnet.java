@@ -3,6 +3,14 @@ package io.groundwork.controller.component.kubeadm;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.AddressSyntax;
 import io.groundwork.inventory.value.Cidr;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Determines the part of the pod network that belongs to a node, if routes connect the nodes. */
@@ -16,6 +24,37 @@ final class PodSubnet {
   private static final int SIXTEEN_BITS = 16;
 
   private PodSubnet() {}
+
+  /** Returns the nodes whose network overlaps that of another one, by name, in the same order. */
+  static Map<String, Host> overlapping(KubernetesClusterSettings cluster, List<Host> nodes) {
+    List<Map.Entry<String, Cidr>> networks = new ArrayList<>();
+    Map<String, Host> found = new LinkedHashMap<>();
+    for (Host host : nodes) {
+      Cidr pods = of(cluster, host);
+      if (pods != null) {
+        networks.add(Map.entry(host.name(), pods));
+        found.put(host.name(), host);
+      }
+    }
+    // Two networks overlap only if one contains the other, so they are neighbours when sorted.
+    networks.sort(
+        Map.Entry.comparingByValue(
+            Comparator.comparing(
+                    (Cidr each) -> AddressSyntax.bytes(each.firstAddress()),
+                    Arrays::compareUnsigned)
+                .thenComparing(Cidr::prefix)));
+    Set<String> names = new HashSet<>();
+    Map.Entry<String, Cidr> outer = null;
+    for (Map.Entry<String, Cidr> network : networks) {
+      if (outer != null && outer.getValue().overlaps(network.getValue())) {
+        names.addAll(List.of(outer.getKey(), network.getKey()));
+      } else {
+        outer = network;
+      }
+    }
+    found.keySet().retainAll(names);
+    return found;
+  }
 
   /**
    * Returns the network that the inventory sets. Otherwise it follows from the address of the node,

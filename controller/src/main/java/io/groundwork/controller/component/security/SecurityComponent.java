@@ -94,10 +94,11 @@ public final class SecurityComponent implements Component {
   public HostRequirements requirements(Inventory inventory, Host host) {
     List<RequiredPort> required = new ArrayList<>();
     for (EncryptedPort port : ports(host)) {
-      List<Host> peers = new ArrayList<>(inventory.with(BROKER));
-      peers.addAll(inventory.with(CONTROLLER));
-      peers.addAll(inventory.with(ZOOKEEPER));
-      RequiredPort open = RequiredPort.tcp("security." + port.setting(), port.port()).from(peers);
+      RequiredPort open =
+          RequiredPort.tcp("security." + port.setting(), port.port())
+              .from(inventory.with(BROKER))
+              .from(inventory.with(CONTROLLER))
+              .from(inventory.with(ZOOKEEPER));
       required.add(port.forClients() ? open.fromClients() : open);
     }
     HostRequirements requirements =

@@ -68,7 +68,7 @@ class ZooKeeperPropertiesTest {
   void whatOnlyAnOptionOfJavaCanSetIsAnError() {
     assertThat(problems("3.8.4", "jute.maxbuffer: 4194304"))
         .singleElement()
-        .satisfies(p -> assertThat(p).contains("JAVA_TOOL_OPTIONS=-Djute.maxbuffer=VALUE"));
+        .satisfies(p -> assertThat(p).contains("-Djute.maxbuffer=VALUE to jvm_options"));
   }
 
   @Test
