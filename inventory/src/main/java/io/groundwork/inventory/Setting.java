@@ -16,7 +16,10 @@ import java.lang.annotation.Target;
  *
  * <p>A List or Map that is not set is empty, never null. A number whose key is {@code port} or ends
  * with {@code _port} must be from 1 to 65535, unless {@link #min()} and {@link #max()} are
- * stricter.
+ * stricter. The key also selects the spellings of a setting, so that they are the same everywhere:
+ * {@code sha512} and {@code sha256} are digests, a number whose key ends with {@code timeout} is a
+ * duration in seconds, {@code properties} take lists, and {@code _dir}, {@code _dirs}, {@code
+ * directory}, {@code mount} and {@code chroot} end the keys of directories.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
@@ -42,6 +45,9 @@ public @interface Setting {
    * no other id is set. Negative if the setting must be written.
    */
   long numberedFrom() default -1;
+
+  /** Whether the setting is a directory although its key does not say so. */
+  boolean directory() default false;
 
   /** The smallest allowed number. */
   long min() default Long.MIN_VALUE;

@@ -168,6 +168,7 @@ public final class InstallCommand extends HostCommand {
     Event.PlannedChanges changes =
         new PlanOverview(plan, planEffects, RestartTimes.of(context)).changes();
     context.runInputs().events().add(changes);
+    CorrectedPasswords.report(plan, context.runInputs().events());
     boolean isInterrupting = changes.components().stream().anyMatch(ComponentChange::oneAtATime);
     if (savedPlan == null && (isInterrupting || hasMigrationSteps)) {
       UserConsent.ask(context, consent, "Members of a running cluster will restart.");

@@ -2,9 +2,10 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
+import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.read.InventoryFiles;
+import io.groundwork.inventory.tree.InputLimit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Adds the inventory and the versions to the support archive of a failed run. */
@@ -21,7 +22,10 @@ final class InventorySupportFiles {
     try {
       StringBuilder text = new StringBuilder();
       for (Path file : InventoryFiles.list(inventory)) {
-        text.append("# ").append(file).append('\n').append(Files.readString(file));
+        text.append("# ")
+            .append(file)
+            .append('\n')
+            .append(TextFile.read(file, InputLimit.BYTES.most()).text());
       }
       return text.toString();
     } catch (IOException e) {

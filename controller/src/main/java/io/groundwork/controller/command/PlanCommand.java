@@ -94,6 +94,7 @@ public final class PlanCommand extends HostCommand {
     for (PlanEffects.Effect effect : planEffects.effects()) {
       events.add(new Event.PlanDetail(effect.host(), effect.component(), effect.text()));
     }
+    CorrectedPasswords.report(plan, events);
     if (out != null) {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());
       events.add(new Event.PlanSaved(out.toString(), options.limit, options.only, random));

@@ -25,33 +25,88 @@ public final class JvmOptions {
   private static final Pattern HEAP =
       Pattern.compile("-Xm[sx].*|-XX:(Max|Initial)(HeapSize|RAMPercentage)=.*");
 
+  /** Options whose value may be the next argument. */
+  private static final Pattern TAKES_ARGUMENT =
+      Pattern.compile("--(add-(opens|exports|reads|modules)|patch-module|enable-native-access)");
+
+  /** Options whose value Java refuses if anything follows it. */
+  private static final Pattern ONE_WORD =
+      Pattern.compile(
+          "-XX:[+-]\\w+|-XX:\\w+=\\d[\\w.]*|-X(ss|mn)\\w+|-[a-z]+|-verbose:\\w+"
+              + "|-Dcom\\.sun\\.management\\.jmxremote\\.(rmi\\.)?port=\\d+");
+
+  private static final Pattern SECOND_OPTION =
+      Pattern.compile("\\s-(D[\\w.-]+=|D\\w+\\.|X[X:a-z]|-add-|javaagent:|agentlib:|verbose:)");
+
+  private static final String ONE_EACH = "write each option as an item: [-Xss1m, -Da=b]";
+
   private JvmOptions() {}
 
-  /** Returns the problem with the first option that cannot be used, or null. */
+  /** Returns the problem with the first option that cannot be used, else a warning, or null. */
   public static @Nullable Violation check(List<String> options, Inventory inventory) {
-    return options.stream()
-        .map(option -> problem(option, inventory))
-        .filter(violation -> violation != null)
-        .findFirst()
-        .orElse(null);
+    Violation warning = null;
+    for (int i = 0; i < options.size(); i++) {
+      String option = options.get(i);
+      boolean hasArgument = i + 1 < options.size() && !options.get(i + 1).startsWith("-");
+      if (TAKES_ARGUMENT.matcher(option).matches() && hasArgument) {
+        option += "=" + options.get(++i);
+      }
+      Violation violation = problem(option, inventory);
+      if (violation != null && !violation.isWarning()) {
+        return violation;
+      }
+      warning = warning == null ? violation : warning;
+    }
+    return warning;
   }
 
   private static @Nullable Violation problem(String option, Inventory inventory) {
-    String name = option.replaceFirst("=.*", "");
+    String name = option.replaceFirst("(?s)=.*", "");
     if (!InventorySecrets.in(option, inventory).isEmpty() || SecretWords.isNameOfSecret(name)) {
       return new Violation(
           "a JVM option contains a secret, which every user of the machine could read",
           "put the secret into a file that only the service can read");
     }
+    if (name.matches("(export )?[A-Z_]+") && !name.equals(option)) {
+      return new Violation("'" + name + "=…' is a line of a shell, not a JVM option", ONE_EACH);
+    }
     if (!option.matches("-\\P{Cntrl}+")) {
+      return new Violation("'" + SecretWords.mask(option) + "' is not a JVM option", ONE_EACH);
+    }
+    String first = option.split(" ", 2)[0];
+    if (HEAP.matcher(first).matches()) {
+      return new Violation("'" + first + "' sets the heap", "set heap instead");
+    }
+    if (TAKES_ARGUMENT.matcher(first).matches()) {
       return new Violation(
-          "'" + option + "' is not a JVM option", "write each option as an item: [-Xss1m, -Da=b]");
+          "Java does not start with '"
+              + first
+              + "' "
+              + (first.equals(option) ? "alone" : "and a space"),
+          "write " + first + "=VALUE");
     }
-    if (HEAP.matcher(option).matches()) {
-      return new Violation("'" + option + "' sets the heap", "set heap instead");
+    return MANAGED.matcher(first).matches()
+        ? new Violation("'" + first + "' is not supported", "Groundwork sets it")
+        : pasted(option, first, name);
+  }
+
+  /** Finds pieces of a shell line. Only the first name is quoted: the rest may have a password. */
+  private static @Nullable Violation pasted(String option, String first, String name) {
+    if (!first.equals(option) && ONE_WORD.matcher(first).matches()) {
+      return new Violation(
+          "Java does not start if more follows '" + first + "' in the same item", ONE_EACH);
     }
-    return MANAGED.matcher(option).matches()
-        ? new Violation("'" + option + "' is not supported", "Groundwork sets it")
+    if (SECOND_OPTION.matcher(option).find() && !name.startsWith("-XX:On")) {
+      return Violation.warning(
+          "the item with '"
+              + name
+              + "' has a second option, which Java takes for a part of the first",
+          ONE_EACH);
+    }
+    return option.endsWith(" \\") || option.matches("[^=]+=([\"']).*\\1")
+        ? Violation.warning(
+            "the value of '" + name + "' keeps its quotes or backslash, because no shell reads it",
+            "remove them; a space needs no quotes within an item")
         : null;
   }
 

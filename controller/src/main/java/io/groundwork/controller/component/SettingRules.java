@@ -27,8 +27,7 @@ public final class SettingRules {
         ? null
         : new Violation(
             "'" + path + "' is not a valid directory",
-            "expected an absolute path of letters, digits and . _ @ + -, without '..' or a slash at"
-                + " the end");
+            "expected an absolute path of letters, digits and . _ @ + -, without '..'");
   }
 
   /** Requires a heap of at least {@code atLeast} bytes. */
@@ -47,22 +46,29 @@ public final class SettingRules {
     boolean known =
         version.number(0) == major && version.number(1) >= from && version.number(1) <= to;
     return known
-        ? null
+        ? release(version)
         : new Violation(
             "version " + version + " is not supported" + more,
             "expected a version from " + major + "." + from + " to " + major + "." + to);
   }
 
-  /** Requires at most one digest, as hex of the right length. */
+  /** Requires the three numbers of a release, which the name of its tarball has. */
+  public static @Nullable Violation release(Version version) {
+    return version.isComplete()
+        ? null
+        : new Violation(
+            "version " + version + " lacks its last number",
+            "write it as in the name of the tarball, such as "
+                + version.number(0)
+                + "."
+                + version.number(1)
+                + ".0");
+  }
+
+  /** Requires at most one digest. The reader of the inventory checks their digits. */
   public static @Nullable Violation digests(@Nullable String sha512, @Nullable String sha256) {
-    if (sha512 != null && sha256 != null) {
-      return new Violation("both sha512 and sha256 are set", "set only one of them");
-    }
-    if (sha512 != null && !hex(sha512, 128)) {
-      return new Violation("sha512 is not a valid digest", "expected 128 hexadecimal digits");
-    }
-    return sha256 != null && !hex(sha256, 64)
-        ? new Violation("sha256 is not a valid digest", "expected 64 hexadecimal digits")
+    return sha512 != null && sha256 != null
+        ? new Violation("both sha512 and sha256 are set", "set only one of them")
         : null;
   }
 
@@ -91,9 +97,5 @@ public final class SettingRules {
       }
     }
     return null;
-  }
-
-  private static boolean hex(String text, int length) {
-    return text.length() == length && text.chars().allMatch(c -> Character.digit(c, 16) >= 0);
   }
 }

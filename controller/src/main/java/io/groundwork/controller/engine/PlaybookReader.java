@@ -8,8 +8,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problem.Severity;
+import io.groundwork.inventory.TextFile;
+import io.groundwork.inventory.tree.InputLimit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +62,8 @@ public final class PlaybookReader {
 
   private Playbook read() throws PlaybookException {
     List<Play> plays = new ArrayList<>();
-    try (JsonParser parser = new YAMLFactory().createParser(Files.readString(file))) {
+    try (JsonParser parser =
+        new YAMLFactory().createParser(TextFile.read(file, InputLimit.BYTES.most()).text())) {
       if (isPlays(parser)) {
         while (parser.nextToken() != JsonToken.END_ARRAY && parser.currentToken() != null) {
           Play play = play(parser);

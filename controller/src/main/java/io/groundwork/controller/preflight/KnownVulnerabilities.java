@@ -6,7 +6,6 @@ import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.tree.YamlReader;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +83,7 @@ record KnownVulnerabilities(String date, List<Vulnerability> all) {
   /** Parses a table. */
   static KnownVulnerabilities parse(String yaml) {
     ProblemList problems = new ProblemList(Path.of(FILE));
-    YamlNode root = YamlReader.read(yaml, problems, TextFilter.NONE);
+    YamlNode root = YamlReader.read(yaml, problems);
     if (!problems.hasErrors()
         && root instanceof YamlMap map
         && value(map, "vulnerabilities") instanceof YamlList rows) {

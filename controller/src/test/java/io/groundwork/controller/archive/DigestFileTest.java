@@ -1,12 +1,20 @@
 package io.groundwork.controller.archive;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Locale;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DigestFileTest {
   private static final String HEX = "0123456789abcdef".repeat(8);
@@ -36,6 +44,23 @@ class DigestFileTest {
           .append(i % 32 == 24 ? "\n    " : " ");
     }
     assertThat(DigestFile.read(text.toString(), NAME, 128)).hasValue(HEX);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "%S\r\n",
+        "%s  -\n",
+        "SHA2-512(%2$s)= %1$s\n",
+        "SHA512 hash of %2$s:\r\n%1$s\r\nCertUtil: done.\r\n",
+        "\r\nAlgorithm : SHA512\r\nHash      : %S\r\nPath      : C:\\dist\\%s\r\n",
+        "Algorithm Hash Path\r\n--------- ---- ----\r\nSHA512    %S    C:\\dist\\%s\r\n"
+      })
+  void readsWhatOtherToolsWriteInAnyEncoding(String format) {
+    for (Charset encoding : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+      byte[] bytes = ("\uFEFF" + format.formatted(HEX, NAME)).getBytes(encoding);
+      assertThat(DigestFile.read(new String(bytes, ISO_8859_1), NAME, 128)).hasValue(HEX);
+    }
   }
 
   @Test

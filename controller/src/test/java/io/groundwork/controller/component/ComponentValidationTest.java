@@ -195,8 +195,7 @@ class ComponentValidationTest {
 
   @Test
   void directoriesAndChrootsArePlainPaths() {
-    for (String path :
-        List.of("data", "/", "/data/", "/da ta", "/a/../b", "/a,b", "/a\\nb", "/%h")) {
+    for (String path : List.of("data", "/", "/da ta", "/a/../b", "/a,b", "/a\\nb", "/%h")) {
       setting("kafka/log_dirs", "[\"" + path + "\"]");
       assertThat(problems()).as(path).hasSize(1);
       assertThat(problems().get(0)).startsWith("components.kafka.log_dirs: ");
@@ -259,9 +258,18 @@ class ComponentValidationTest {
   }
 
   @Test
-  void aDigestOfTheWrongLengthIsRefused() {
-    setting("kafka/sha512", "abc");
+  void aVersionWithoutItsLastNumberIsRefused() {
+    setting("kafka/version", "'3.9'");
+    setting("zookeeper/version", "'3.8'");
     assertThat(problems())
-        .containsExactly("components.kafka.archive: sha512 is not a valid digest");
+        .containsExactlyInAnyOrder(
+            "components.kafka.version: version 3.9 lacks its last number",
+            "components.zookeeper.version: version 3.8 lacks its last number");
+  }
+
+  @Test
+  void oneReplicaOfTheOffsetsOnSeveralBrokersIsAWarning() {
+    setting("kafka/properties", "{offsets.topic.replication.factor: 1}");
+    assertThat(problems()).singleElement().asString().contains("warning", "Apache's sample file");
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.inventory.bind;
 
+import io.groundwork.inventory.bind.SettingsRecordType.Form;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
@@ -9,9 +10,6 @@ import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar.Kind;
-import io.groundwork.inventory.tree.YamlReader;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -25,16 +23,23 @@ import org.jspecify.annotations.Nullable;
  * invalid setting is replaced by its default, so that later checks can find further problems.
  */
 public final class Binder {
+  private static final String ASSIGNMENT =
+      ": expected keys and values, not name=value as in a properties file";
+
   private final SettingTypes settingTypes;
   private final ProblemList problems;
   private final ScalarParser scalarParser;
-  private final Defaults defaults;
+  private final SettingDefaults defaults;
+
+  /** The maps and lists that were read, so that hosts that inherit one share the result. */
+  private final IdentityHashMap<SettingType, IdentityHashMap<YamlNode, Object>> shared =
+      new IdentityHashMap<>();
 
   public Binder(SettingTypes settingTypes, ProblemList problems) {
     this.settingTypes = settingTypes;
     this.problems = problems;
     this.scalarParser = new ScalarParser(problems);
-    this.defaults = new Defaults(settingTypes);
+    this.defaults = new SettingDefaults(settingTypes);
   }
 
   /**
@@ -115,10 +120,10 @@ public final class Binder {
       return null;
     }
     if (settingType instanceof SettingType.ListValue listValue) {
-      return list(listValue, settingField, node, label);
+      return results(listValue).computeIfAbsent(node, n -> list(listValue, settingField, n, label));
     }
     if (settingType instanceof SettingType.MapValue mapValue) {
-      return map(mapValue, settingField, node, label);
+      return results(mapValue).computeIfAbsent(node, n -> map(mapValue, settingField, n, label));
     }
     if (settingType instanceof SettingType.Nested nested) {
       YamlMap map = asMap(node, label);
@@ -133,25 +138,49 @@ public final class Binder {
       problems.error(node.location(), label + " has no value", "set a value, or remove the key");
       return null;
     }
+    boolean isProperty = settingField.form() == Form.PROPERTIES;
+    if (isProperty && node instanceof YamlList list) {
+      return joined(settingType, settingField, list, label);
+    }
     String what = node instanceof YamlMap ? "a map" : "a list";
-    problems.error(node.location(), label + ": expected a single value, not " + what, null);
+    problems.error(
+        node.location(),
+        label + ": expected a single value, not " + what,
+        isProperty ? "write the whole name with its dots as one key; put braces in quotes" : null);
     return null;
+  }
+
+  private IdentityHashMap<YamlNode, Object> results(SettingType type) {
+    return shared.computeIfAbsent(type, key -> new IdentityHashMap<>());
+  }
+
+  /** Returns a list as the value of a property, with commas between the items. */
+  private @Nullable String joined(
+      SettingType type, SettingField settingField, YamlList list, String label) {
+    List<String> items = new ArrayList<>();
+    for (YamlNode item : list.items()) {
+      Object value = value(type, settingField, item, label);
+      if (value == null) {
+        return null;
+      }
+      items.add(value.toString());
+    }
+    return String.join(",", items);
   }
 
   private @Nullable Object list(
       SettingType.ListValue shape, SettingField settingField, YamlNode node, String label) {
-    if (node instanceof YamlScalar scalar && scalar.kind() == Kind.EMPTY) {
-      return List.of();
-    }
-    if (!(node instanceof YamlList list)) {
-      problems.error(
-          node.location(),
-          label + ": expected a list",
-          "write [a, b], or each item on its own line after a -");
-      return null;
-    }
-    List<Object> items = new ArrayList<>(list.items().size());
-    for (YamlNode item : list.items()) {
+    List<Object> items = new ArrayList<>();
+    for (YamlNode item : node.asItems()) {
+      if (node instanceof YamlScalar
+          && item instanceof YamlScalar text
+          && text.text().contains(" ")) {
+        problems.error(
+            node.location(),
+            label + ": expected a list, but this is one text with several words",
+            "write [a, b], or [\"a b\"] for one item with a space");
+        return null;
+      }
       Object value = value(shape.item(), settingField, item, label);
       if (value != null) {
         items.add(value);
@@ -168,7 +197,9 @@ public final class Binder {
     }
     Map<String, Object> values = new LinkedHashMap<>();
     for (Map.Entry<String, YamlMap.Entry> e : map.entries().entrySet()) {
-      if (!absent(e.getValue().value())) {
+      if (isAssignment(e.getKey(), e.getValue().value())) {
+        problems.error(e.getValue().keyLocation(), label + ASSIGNMENT, "write name: value");
+      } else if (!absent(e.getValue().value())) {
         Object value = value(shape.value(), settingField, e.getValue().value(), e.getKey());
         if (value != null) {
           values.put(e.getKey(), value);
@@ -176,6 +207,17 @@ public final class Binder {
       }
     }
     return Collections.unmodifiableMap(values);
+  }
+
+  /** Checks for <code>{name=value}</code>, which YAML reads as a key without a value. */
+  private static boolean isAssignment(String key, YamlNode value) {
+    return key.indexOf('=') > 0 && value instanceof YamlScalar text && text.kind() == Kind.EMPTY;
+  }
+
+  /** Checks for lines such as name=value, as one text or as a list. */
+  private static boolean hasAssignments(YamlNode node) {
+    return node.asItems().stream()
+        .anyMatch(item -> item instanceof YamlScalar s && s.text().matches("(?s)[\\w.-]++ ?=.*"));
   }
 
   /** Returns the node as a map, an empty one for an empty node; null for any other node. */
@@ -186,7 +228,9 @@ public final class Binder {
     if (node instanceof YamlScalar scalar && scalar.kind() != Kind.TEXT) {
       return YamlMap.empty(node.location());
     }
-    if (!(node instanceof UnreadableNode)) {
+    if (hasAssignments(node)) {
+      problems.error(node.location(), label + ASSIGNMENT, "write name: value, one in each line");
+    } else if (!(node instanceof UnreadableNode)) {
       boolean list = node instanceof YamlList;
       problems.error(
           node.location(),
@@ -196,61 +240,5 @@ public final class Binder {
               : "write key: value, with a space after the colon, indented below " + label + ":");
     }
     return null;
-  }
-
-  /** Provides the default values of settings, and reads each only once from its annotation. */
-  private static final class Defaults {
-    private final SettingTypes settingTypes;
-    private final Map<SettingField, Object> known = new IdentityHashMap<>();
-
-    Defaults(SettingTypes settingTypes) {
-      this.settingTypes = settingTypes;
-    }
-
-    /**
-     * Returns the default. Without one, returns an empty list or map, or null for other settings.
-     */
-    @Nullable Object of(SettingField settingField) {
-      if (settingField.defaultValue().isEmpty()) {
-        return empty(settingField.settingType());
-      }
-      Object value = known.get(settingField);
-      if (value == null) {
-        value = read(settingField);
-        known.put(settingField, value);
-      }
-      return value;
-    }
-
-    private static @Nullable Object empty(SettingType settingType) {
-      if (settingType instanceof SettingType.ListValue) {
-        return List.of();
-      }
-      return settingType instanceof SettingType.MapValue ? Map.of() : null;
-    }
-
-    private Object read(SettingField settingField) {
-      ProblemList problems = new ProblemList(Path.of("default"));
-      Object value =
-          new Binder(settingTypes, problems).read(settingField, node(settingField, problems));
-      if (value == null || problems.hasErrors()) {
-        throw new IllegalArgumentException(
-            "the default of " + settingField.key() + " is not valid: " + problems.all());
-      }
-      return value;
-    }
-
-    private static YamlNode node(SettingField settingField, ProblemList problems) {
-      String text = settingField.defaultValue();
-      boolean single =
-          !(settingField.settingType() instanceof SettingType.ListValue
-              || settingField.settingType() instanceof SettingType.MapValue
-              || settingField.settingType() instanceof SettingType.Nested);
-      if (single) {
-        return new YamlScalar(SourceLocation.START, text, YamlScalar.Kind.TEXT, true);
-      }
-      YamlNode read = YamlReader.read(text, problems, TextFilter.NONE);
-      return read != null ? read : YamlMap.empty(SourceLocation.START);
-    }
   }
 }

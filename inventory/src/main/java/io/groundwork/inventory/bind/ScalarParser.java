@@ -2,10 +2,13 @@ package io.groundwork.inventory.bind;
 
 import io.groundwork.inventory.Masker;
 import io.groundwork.inventory.Secret;
+import io.groundwork.inventory.bind.SettingsRecordType.Form;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
+import io.groundwork.inventory.value.Durations;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +19,20 @@ final class ScalarParser {
   private static final int MOST_DIGITS = 18;
 
   private final ProblemList problems;
+  private final Spellings spellings;
 
   ScalarParser(ProblemList problems) {
+    this.spellings = new Spellings(problems);
     this.problems = problems;
   }
 
   @Nullable Object read(
-      SettingType settingType, SettingField settingField, YamlScalar node, String label) {
+      SettingType settingType, SettingField settingField, YamlScalar written, String label) {
     if (settingType instanceof SettingType.Text) {
-      return node.text();
+      return spellings.read(settingField, written);
     }
+    boolean isSecret = settingType instanceof SettingType.Parsed p && p.type() == Secret.class;
+    YamlScalar node = isSecret ? written : written.withText(written.text().strip());
     if (settingType instanceof SettingType.IntegerValue integerValue) {
       return whole(integerValue, settingField, node, label);
     }
@@ -43,12 +50,22 @@ final class ScalarParser {
 
   private @Nullable Object whole(
       SettingType.IntegerValue shape, SettingField settingField, YamlScalar node, String label) {
-    String text = node.text();
+    boolean isSeconds = settingField.form() == Form.SECONDS;
+    String text = isSeconds ? seconds(node.text()) : node.text();
+    if (text.indexOf('_') > 0 && text.matches("-?\\d{1,3}(_\\d{3}){1,6}")) {
+      text = text.replace("_", "");
+    }
     int start = text.startsWith("-") ? 1 : 0;
     int digits = text.length() - start;
     if (digits < 1 || !allDigits(text, start)) {
       problems.error(
-          node.location(), label + ": " + node.forMessage() + " is not a whole number", null);
+          node.location(),
+          label
+              + ": "
+              + node.forMessage()
+              + " is not a whole number"
+              + (isSeconds ? " of seconds" : ""),
+          isSeconds ? "write 30, 30s or 5m" : null);
       return null;
     }
     if (digits > 1 && text.charAt(start) == '0') {
@@ -67,7 +84,12 @@ final class ScalarParser {
     if (value < min || value > max || digits > MOST_DIGITS) {
       problems.error(
           node.location(),
-          label + ": " + node.forMessage() + " is out of range, expected " + range(min, max),
+          label
+              + ": "
+              + node.forMessage()
+              + " is out of range, expected "
+              + range(min, max)
+              + (isSeconds ? " seconds" : ""),
           null);
       return null;
     }
@@ -75,6 +97,14 @@ final class ScalarParser {
       return value;
     }
     return (int) value;
+  }
+
+  /** Returns a duration of whole seconds as their number, and any other text as it is. */
+  private static String seconds(String text) {
+    Duration duration = Durations.parse(text);
+    return duration == null || duration.toNanosPart() != 0
+        ? text
+        : Long.toString(duration.toSeconds());
   }
 
   private static String range(long min, long max) {
@@ -92,30 +122,21 @@ final class ScalarParser {
   }
 
   private @Nullable Object truth(YamlScalar node, String label) {
-    switch (node.text()) {
-      case "true":
-        return Boolean.TRUE;
-      case "false":
-        return Boolean.FALSE;
-      default:
+    return switch (node.text().toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "y", "on", "1" -> true;
+      case "false", "no", "n", "off", "0" -> false;
+      default -> {
         problems.error(
             node.location(),
             label + ": " + node.forMessage() + " is neither true nor false",
-            meant(node));
-        return null;
-    }
-  }
-
-  private static String meant(YamlScalar node) {
-    return switch (node.isInterpolated() ? "" : node.text().toLowerCase(Locale.ROOT)) {
-      case "true", "yes", "y", "on", "1" -> "true";
-      case "false", "no", "n", "off", "0" -> "false";
-      default -> "write true or false";
+            "write true or false");
+        yield null;
+      }
     };
   }
 
   private @Nullable Object choice(SettingType.Choice choice, YamlScalar node, String label) {
-    int index = choice.words().indexOf(node.text().replace('_', '-'));
+    int index = choice.words().indexOf(node.text().toLowerCase(Locale.ROOT).replace('_', '-'));
     if (index >= 0) {
       return choice.values().get(index);
     }
@@ -150,7 +171,7 @@ final class ScalarParser {
   }
 
   private void secret(YamlScalar node, String label) {
-    problems.secret(node.text());
+    problems.secret(new Secret(node.text()));
     if (!node.isInterpolated()) {
       problems.warning(
           node.location(),

@@ -64,6 +64,29 @@ public final class SettingsRecordType {
     }
   }
 
+  /** What a text or number stands for, which decides on its spellings. */
+  public enum Form {
+    PLAIN,
+    SHA512,
+    SHA256,
+    DIRECTORY,
+    VERSION,
+    PROPERTIES,
+    SECONDS;
+
+    private static Form of(String key, Setting setting) {
+      return switch (key.substring(key.lastIndexOf('_') + 1)) {
+        case "sha512" -> SHA512;
+        case "sha256" -> SHA256;
+        case "dir", "dirs", "directory", "mount", "chroot" -> DIRECTORY;
+        case "version" -> VERSION;
+        case "properties" -> PROPERTIES;
+        case "timeout" -> SECONDS;
+        default -> setting.directory() ? DIRECTORY : PLAIN;
+      };
+    }
+  }
+
   /**
    * One setting of a record.
    *
@@ -73,6 +96,7 @@ public final class SettingsRecordType {
   public record SettingField(
       String key,
       SettingType settingType,
+      Form form,
       boolean primitive,
       String doc,
       String defaultValue,
@@ -94,6 +118,7 @@ public final class SettingsRecordType {
       return new SettingField(
           key,
           settingType,
+          Form.of(key, setting),
           primitive,
           setting.doc(),
           setting.value(),

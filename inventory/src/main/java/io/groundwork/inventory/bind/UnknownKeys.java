@@ -7,9 +7,23 @@ import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reports unknown keys, with the key that was probably meant. */
 public final class UnknownKeys {
+  /** The settings for Ansible's variables, by their names without ansible_ or ansible_ssh_. */
+  private static final Map<String, String> ANSIBLE =
+      Map.of(
+          "host", "address",
+          "user", "ssh: {user: …}",
+          "port", "ssh: {port: …}",
+          "private_key_file", "ssh: {key: …}",
+          "password", "ssh: {password: …}",
+          "pass", "ssh: {password: …}",
+          "become_password", "sudo: {password: …}",
+          "become_pass", "sudo: {password: …}");
+
   private UnknownKeys() {}
 
   static void report(
@@ -36,12 +50,19 @@ public final class UnknownKeys {
    */
   public static boolean isMisspelled(String key, YamlMap map, Collection<String> known) {
     for (String written : map.entries().keySet()) {
-      boolean joined = written.startsWith(key + ":");
+      boolean joined =
+          written.startsWith(key + ":")
+              || written.startsWith(key + "=")
+              || key.equals(forAnsible(written));
       if (!known.contains(written) && (joined || key.equals(DidYouMean.suggest(written, known)))) {
         return true;
       }
     }
     return false;
+  }
+
+  private static @Nullable String forAnsible(String key) {
+    return key.startsWith("ansible_") ? ANSIBLE.get(key.replaceFirst("ansible_(ssh_)?", "")) : null;
   }
 
   /** Reports a key that is not one of the known ones. */
@@ -56,6 +77,21 @@ public final class UnknownKeys {
       return;
     }
     String where = name.isEmpty() ? "" : name + ": ";
+    if (key.startsWith("ansible_") && key.matches("\\w+")) {
+      String own = forAnsible(key);
+      problems.error(
+          location,
+          where + key + " is a variable of Ansible",
+          own == null ? "remove it" : "write " + own);
+      return;
+    }
+    int equals = key.indexOf('=');
+    if (equals > 0 && key.lastIndexOf(':', equals) < 0) {
+      String before = key.substring(0, equals).strip();
+      problems.error(
+          location, where + "'" + before + "' is followed by =", "write " + before + ": value");
+      return;
+    }
     int colon = key.indexOf(':');
     if (colon > 0) {
       // The text after the colon may be a password, so it is not quoted.

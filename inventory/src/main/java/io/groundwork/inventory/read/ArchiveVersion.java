@@ -1,12 +1,11 @@
 package io.groundwork.inventory.read;
 
 import io.groundwork.inventory.tree.ProblemList;
-import io.groundwork.inventory.tree.YamlNode;
+import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.groundwork.inventory.value.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,26 +28,27 @@ final class ArchiveVersion {
 
   private YamlMap fillIn(YamlMap settings, @Nullable YamlScalar outer) {
     YamlMap.Entry own = settings.entry("version");
+    if (own != null && own.value() instanceof UnreadableNode) {
+      return settings;
+    }
     YamlScalar version = own != null && own.value() instanceof YamlScalar text ? text : outer;
-    Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(settings.entries());
-    entries.replaceAll(
-        (key, entry) -> {
-          YamlNode value = entry.value();
+    return settings.withValues(
+        (key, value) -> {
           if (key.equals("archive") && value instanceof YamlScalar archive) {
-            return new YamlMap.Entry(entry.keyLocation(), fillIn(archive, version));
+            return fillIn(archive, version);
+          }
+          if (key.equals("archives") && value instanceof YamlMap one) {
+            return fillIn(one, version);
           }
           if (key.equals("archives") && value instanceof YamlList list) {
-            return new YamlMap.Entry(
-                entry.keyLocation(),
-                new YamlList(
-                    list.location(),
-                    list.items().stream()
-                        .map(item -> item instanceof YamlMap map ? fillIn(map, version) : item)
-                        .toList()));
+            return new YamlList(
+                list.location(),
+                list.items().stream()
+                    .map(item -> item instanceof YamlMap map ? fillIn(map, version) : item)
+                    .toList());
           }
-          return entry;
+          return value;
         });
-    return new YamlMap(settings.location(), entries);
   }
 
   private YamlScalar fillIn(YamlScalar archive, @Nullable YamlScalar version) {
@@ -64,7 +64,7 @@ final class ArchiveVersion {
     }
     return new YamlScalar(
         archive.location(),
-        archive.text().replace(PLACEHOLDER, version.text()),
+        archive.text().replace(PLACEHOLDER, Version.withoutPrefix(version.text())),
         archive.kind(),
         archive.isInterpolated() || version.isInterpolated());
   }

@@ -9,6 +9,7 @@ import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.bind.UnknownKeys;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
+import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,6 +62,13 @@ final class ClusterDefaults {
   /** Checks whether the component has a block, even an empty one. */
   boolean has(String name) {
     return components.containsKey(name);
+  }
+
+  /** Checks whether the component's block could not be read, which is reported. */
+  boolean isUnreadable(String name) {
+    YamlMap.Entry all = top.entry("components");
+    YamlMap.Entry own = all != null && all.value() instanceof YamlMap map ? map.entry(name) : all;
+    return own != null && own.value() instanceof UnreadableNode;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.groundwork.inventory.read;
 
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.tree.UnusualCharacters;
 import io.groundwork.inventory.value.AddressSyntax;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,7 +10,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Checks that no two hosts have the same name, address or SSH endpoint. */
+/** Checks that no two hosts have the same name, address or SSH endpoint, and their logins. */
 final class HostChecks {
   private final LocatedProblems problems;
   private final Map<String, String> names = new HashMap<>();
@@ -25,6 +26,7 @@ final class HostChecks {
       checkName(host.name());
       checkAddress(host, hosts.size() == 1);
       checkEndpoint(host);
+      checkUser(host);
     }
   }
 
@@ -36,6 +38,19 @@ final class HostChecks {
           "use names that differ in more than upper and lower case",
           "hosts",
           name);
+    }
+  }
+
+  private void checkUser(Host host) {
+    String user = host.ssh().user();
+    if (user != null && user.codePoints().anyMatch(UnusualCharacters::isUnusual)) {
+      problems.error(
+          "user is not a valid login name",
+          "type it again, without invisible or typographic characters",
+          "hosts",
+          host.name(),
+          "ssh",
+          "user");
     }
   }
 

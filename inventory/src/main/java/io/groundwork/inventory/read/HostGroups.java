@@ -47,14 +47,14 @@ final class HostGroups {
   }
 
   private YamlMap known(String name, YamlMap block, List<String> keys) {
-    YamlMap known = block;
+    Map<String, YamlMap.Entry> known = new LinkedHashMap<>(block.entries());
     for (Map.Entry<String, YamlMap.Entry> e : block.entries().entrySet()) {
       if (!keys.contains(e.getKey())) {
         UnknownKeys.report(e.getKey(), e.getValue().keyLocation(), name, keys, problems);
-        known = known.without(e.getKey());
+        known.remove(e.getKey());
       }
     }
-    return known;
+    return new YamlMap(block.location(), known);
   }
 
   /** Returns a host's block with the settings of its groups, which the host's own override. */
@@ -99,9 +99,9 @@ final class HostGroups {
       Map<String, YamlNode> items = new LinkedHashMap<>();
       for (YamlMap block : blocks) {
         YamlMap.Entry entry = block.entry(key);
-        if (entry != null && entry.value() instanceof YamlList list) {
-          list.items().forEach(item -> items.putIfAbsent(text(item), item));
-          YamlList all = new YamlList(list.location(), List.copyOf(items.values()));
+        if (entry != null && (entry.value() instanceof YamlList || !words(entry).isEmpty())) {
+          entry.value().asItems().forEach(item -> items.putIfAbsent(text(item), item));
+          YamlList all = new YamlList(entry.value().location(), List.copyOf(items.values()));
           entries.put(key, new YamlMap.Entry(entry.keyLocation(), all));
         }
       }
@@ -113,11 +113,11 @@ final class HostGroups {
     return item instanceof YamlScalar scalar ? scalar.text() : item.location().toString();
   }
 
-  /** Returns the texts of a list; none for any other value, which is reported elsewhere. */
+  /** Returns the texts of a list. Other items are reported elsewhere. */
   static List<YamlScalar> words(YamlMap.@Nullable Entry entry) {
     List<YamlScalar> words = new ArrayList<>();
-    if (entry != null && entry.value() instanceof YamlList list) {
-      for (YamlNode item : list.items()) {
+    if (entry != null) {
+      for (YamlNode item : entry.value().asItems()) {
         if (item instanceof YamlScalar scalar) {
           words.add(scalar);
         }

@@ -10,7 +10,6 @@ import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode;
 import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
-import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.value.AddressSyntax;
@@ -29,6 +28,7 @@ final class HostReader {
   private final Binder binder;
   private final ClusterDefaults cluster;
   private final HostSettings settings;
+  private final LoginFiles loginFiles;
   private final ProblemList problems;
   private final List<String> keys;
 
@@ -37,7 +37,9 @@ final class HostReader {
       Binder binder,
       ClusterDefaults cluster,
       HostSettings settings,
+      LoginFiles loginFiles,
       ProblemList problems) {
+    this.loginFiles = loginFiles;
     this.componentSchemas = componentSchemas;
     this.binder = binder;
     this.cluster = cluster;
@@ -58,7 +60,7 @@ final class HostReader {
     List<String> roles = roles(block.entry("roles"));
     List<String> groups = names(block, "groups");
     Set<String> accept = Collections.unmodifiableSet(new LinkedHashSet<>(names(block, "accept")));
-    YamlMap login = cluster.ssh().overriddenBy(cluster.block(block, "ssh"));
+    YamlMap login = loginFiles.resolve(cluster.ssh().overriddenBy(cluster.block(block, "ssh")));
     YamlMap root = cluster.sudo().overriddenBy(cluster.block(block, "sudo"));
     Ssh ssh = (Ssh) binder.bind(Ssh.class, login, login.location(), "ssh");
     Sudo sudo = (Sudo) binder.bind(Sudo.class, root, root.location(), "sudo");
@@ -130,14 +132,8 @@ final class HostReader {
 
   /** Returns the texts of a list of names. */
   private List<YamlScalar> words(YamlMap.@Nullable Entry entry, String key) {
-    if (entry == null || entry.value() instanceof UnreadableNode) {
-      return List.of();
-    }
-    if (!(entry.value() instanceof YamlList list)) {
-      return noList(entry.value(), key);
-    }
-    List<YamlScalar> words = new ArrayList<>(list.items().size());
-    for (YamlNode item : list.items()) {
+    List<YamlScalar> words = new ArrayList<>();
+    for (YamlNode item : entry == null ? List.<YamlNode>of() : entry.value().asItems()) {
       if (item instanceof YamlScalar scalar && scalar.kind() == YamlScalar.Kind.TEXT) {
         words.add(scalar);
       } else if (!(item instanceof UnreadableNode)) {
@@ -145,26 +141,6 @@ final class HostReader {
       }
     }
     return words;
-  }
-
-  /**
-   * Reports a value that is not a list. A single word is still used, because its meaning is clear.
-   */
-  private List<YamlScalar> noList(YamlNode node, String key) {
-    if (!(node instanceof YamlScalar scalar)) {
-      problems.error(node.location(), key + ": expected a list of names", "write [a, b]");
-      return List.of();
-    }
-    if (scalar.kind() != YamlScalar.Kind.TEXT) {
-      return List.of();
-    }
-    String text = scalar.text().strip();
-    problems.error(
-        node.location(),
-        key + ": expected a list of names",
-        scalar.isInterpolated() ? "write [a, b]" : "[" + text + "]");
-    boolean single = text.indexOf(' ') < 0 && text.indexOf(',') < 0;
-    return single ? List.of(scalar) : List.of();
   }
 
   /** Recognizes common mistakes in addresses. */

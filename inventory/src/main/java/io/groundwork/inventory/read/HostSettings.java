@@ -6,6 +6,7 @@ import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
+import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ final class HostSettings {
   private final SettingTypes settingTypes;
   private final Binder binder;
   private final ClusterDefaults cluster;
+  private final SettingCount settingCount;
   private final ProblemList problems;
   private final ArchiveVersion archiveVersion;
 
@@ -39,7 +41,9 @@ final class HostSettings {
       SettingTypes settingTypes,
       Binder binder,
       ClusterDefaults cluster,
+      SettingCount settingCount,
       ProblemList problems) {
+    this.settingCount = settingCount;
     this.componentSchemas = componentSchemas;
     this.settingTypes = settingTypes;
     this.binder = binder;
@@ -66,7 +70,9 @@ final class HostSettings {
         settings.put(schema.name(), bound);
       }
     }
-    checkUnused(host, block, wanted);
+    YamlMap.Entry written = block.entry("roles");
+    boolean hasAllRoles = written == null || written.value().asItems().size() == roles.size();
+    checkUnused(host, block, wanted, hasAllRoles);
     return Collections.unmodifiableMap(settings);
   }
 
@@ -82,11 +88,15 @@ final class HostSettings {
     YamlMap.Entry own = block.entry(name);
     YamlMap shared = cluster.component(name);
     YamlMap merged = own == null ? shared : shared.overriddenBy(cluster.block(block, name));
+    if (cluster.isUnreadable(name) || (own != null && own.value() instanceof UnreadableNode)) {
+      return null;
+    }
     if (shared.entries().isEmpty() && lacksAll(schema, merged)) {
       reportUnset(schema, wanted);
       return null;
     }
     if (own != null) {
+      settingCount.add(merged, own.keyLocation());
       SourceLocation owner = shared.entries().isEmpty() ? own.keyLocation() : cluster.placeOf(name);
       return binder.bind(schema.settings(), archiveVersion.fillIn(merged), owner, name);
     }
@@ -148,15 +158,19 @@ final class HostSettings {
         "add components: {" + schema.name() + ": {" + missing + "}}");
   }
 
-  /** Validates blocks of components that the host does not have, and warns of them. */
-  private void checkUnused(String host, YamlMap block, Map<String, ComponentSchema> wanted) {
+  /**
+   * Validates blocks of components that the host does not have, and warns of them, unless a role
+   * could not be read.
+   */
+  private void checkUnused(
+      String host, YamlMap block, Map<String, ComponentSchema> wanted, boolean hasAllRoles) {
     for (Map.Entry<String, YamlMap.Entry> e : block.entries().entrySet()) {
       ComponentSchema schema = componentSchemas.find(e.getKey());
       if (schema == null || wanted.containsKey(e.getKey())) {
         continue;
       }
       binder.check(schema.settings(), cluster.block(block, e.getKey()), e.getKey());
-      if (cluster.isOfGroup(e.getKey(), e.getValue())) {
+      if (!hasAllRoles || cluster.isOfGroup(e.getKey(), e.getValue())) {
         continue;
       }
       problems.warning(

@@ -6,6 +6,7 @@ import io.groundwork.inventory.bind.UnknownKeys;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode;
+import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
@@ -66,6 +67,9 @@ final class HostsReader {
 
   private @Nullable YamlMap block(String name, YamlMap.Entry entry) {
     YamlNode value = entry.value();
+    if (value instanceof UnreadableNode) {
+      return null;
+    }
     if (ComponentSchemas.HOST_KEYS.contains(name) && !(value instanceof YamlMap)) {
       problems.error(
           entry.keyLocation(),

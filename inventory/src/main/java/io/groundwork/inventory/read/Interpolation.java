@@ -1,156 +1,161 @@
 package io.groundwork.inventory.read;
 
-import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.bind.DidYouMean;
+import io.groundwork.inventory.tree.InputLimit;
 import io.groundwork.inventory.tree.ProblemList;
+import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode;
 import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
+import io.groundwork.inventory.tree.YamlNode.YamlList;
+import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces {@code ${env:NAME}}, {@code ${file:PATH}} and the inventory's own variables, written as
- * {@code ${NAME}}, by their values, also within a longer text. A second dollar sign escapes a
- * reference: {@code $${NAME}} becomes {@code ${NAME}}. Line breaks at the end of a file are
- * removed. Every value from the environment or a file counts as a secret.
+ * {@code ${NAME}}, by their values, also within a longer text and in other variables. A second
+ * dollar sign escapes a reference: {@code $${NAME}} becomes {@code ${NAME}}.
  */
-final class Interpolation implements TextFilter {
+final class Interpolation {
   private static final String HINT =
-      "only ${env:NAME} and ${file:PATH} are supported; write $${ for a literal ${";
+      "only ${NAME}, ${env:NAME} and ${file:PATH} are supported; write $${ for a literal ${";
 
-  private final SecretSource secrets;
-  private final Path directory;
-  private final Map<String, YamlScalar> variables;
+  private final InsertedSecrets secrets;
+  private final Map<String, YamlNode> variables;
   private final ProblemList problems;
 
-  Interpolation(
-      SecretSource secrets,
-      Path directory,
-      Map<String, YamlScalar> variables,
-      ProblemList problems) {
-    this.variables = variables;
+  /** Results by the text as written, so that its repetitions take no further memory. */
+  private final Map<String, YamlScalar> filled = new HashMap<>();
+
+  private final Map<String, YamlNode> values = new HashMap<>();
+
+  /** The variables that are being filled in, each of which uses the next one. */
+  private final List<String> open = new ArrayList<>();
+
+  private long inserted;
+
+  Interpolation(InsertedSecrets secrets, Map<String, YamlNode> variables, ProblemList problems) {
     this.secrets = secrets;
-    this.directory = directory;
+    this.variables = variables;
     this.problems = problems;
   }
 
-  @Override
-  public YamlNode fill(YamlScalar raw) {
+  /**
+   * Returns the tree with all values filled in. A text with a missing value becomes unreadable,
+   * which is reported.
+   */
+  YamlMap fill(YamlMap map) {
+    return map.withValues((key, value) -> fill(value));
+  }
+
+  private YamlNode fill(YamlNode node) {
+    if (node instanceof YamlMap map) {
+      return fill(map);
+    }
+    if (node instanceof YamlList list) {
+      return new YamlList(list.location(), list.items().stream().map(this::fill).toList());
+    }
+    if (!(node instanceof YamlScalar raw)) {
+      return node;
+    }
+    ForeignVariables.check(raw, problems);
+    if (!raw.text().contains("${")) {
+      return raw;
+    }
+    YamlScalar result = filled.containsKey(raw.text()) ? filled.get(raw.text()) : text(raw);
+    if (result == null) {
+      return new UnreadableNode(raw.location());
+    }
+    filled.put(raw.text(), result);
+    return result.at(raw.location());
+  }
+
+  private @Nullable YamlScalar text(YamlScalar raw) {
     String text = raw.text();
-    StringBuilder filled = new StringBuilder();
-    boolean any = false;
+    StringBuilder result = new StringBuilder();
+    boolean isSecret = false;
     int at = 0;
-    int open;
-    while ((open = text.indexOf("${", at)) >= 0) {
-      if (open > at && text.charAt(open - 1) == '$') {
-        filled.append(text, at, open - 1).append("${");
-        at = open + 2;
+    int start;
+    while ((start = text.indexOf("${", at)) >= 0) {
+      if (start > at && text.charAt(start - 1) == '$') {
+        result.append(text, at, start - 1).append("${");
+        at = start + 2;
         continue;
       }
-      int close = text.indexOf('}', open);
-      YamlScalar own = close < 0 ? null : variables.get(text.substring(open + 2, close));
-      String value = own != null ? own.text() : null;
-      if (own == null) {
-        value = close < 0 ? unclosed(raw) : look(raw, text.substring(open + 2, close));
+      int close = text.indexOf('}', start);
+      if (close < 0) {
+        problems.error(raw.location(), "${ has no closing }", HINT);
+        return null;
       }
+      YamlScalar value = reference(text.substring(start + 2, close), raw.location());
       if (value == null) {
-        return new UnreadableNode(raw.location());
+        return null;
       }
-      filled.append(text, at, open).append(value);
-      any |= own == null || own.isInterpolated();
+      inserted += value.text().length();
+      InputLimit.INSERTED.check(inserted, raw.location());
+      result.append(text, at, start).append(value.text());
+      isSecret |= value.isInterpolated();
       at = close + 1;
     }
-    filled.append(text, at, text.length());
-    return new YamlScalar(raw.location(), filled.toString(), raw.kind(), any);
+    result.append(text, at, text.length());
+    return new YamlScalar(raw.location(), result.toString(), raw.kind(), isSecret);
   }
 
-  private @Nullable String unclosed(YamlScalar raw) {
-    problems.error(raw.location(), "${ has no closing }", HINT);
-    return null;
-  }
-
-  private @Nullable String look(YamlScalar raw, String reference) {
-    String value;
+  private @Nullable YamlScalar reference(String reference, SourceLocation location) {
+    YamlNode variable = variables.get(reference);
+    if (variable != null) {
+      return variable(reference, variable, location) instanceof YamlScalar value ? value : null;
+    }
+    String value = null;
     if (reference.startsWith("env:")) {
-      value = variable(raw, reference.substring(4));
+      value = secrets.variable(reference.substring(4), location);
     } else if (reference.startsWith("file:")) {
-      value = file(raw, reference.substring(5));
+      value = secrets.file(reference.substring(5), location);
     } else {
-      boolean name = !reference.isEmpty() && reference.chars().allMatch(Interpolation::ofName);
+      reportUnknown(reference, location);
+    }
+    return value == null ? null : new YamlScalar(location, value, YamlScalar.Kind.TEXT, true);
+  }
+
+  /** Returns the value of a variable. Its problems are reported once, where it is defined. */
+  private YamlNode variable(String name, YamlNode written, SourceLocation use) {
+    YamlNode known = values.get(name);
+    if (known != null) {
+      return known;
+    }
+    if (open.contains(name)) {
+      List<String> loop = new ArrayList<>(open.subList(open.indexOf(name), open.size()));
+      loop.add(name);
       problems.error(
-          raw.location(),
-          "${" + (name ? reference : "…") + "} is not supported",
-          name ? hint(reference) : HINT);
-      return null;
+          use,
+          "the variables form a loop: " + String.join(" uses ", loop),
+          "give one of them a value without the others");
+      return new UnreadableNode(use);
     }
-    if (value != null) {
-      problems.secret(value);
-    }
+    open.add(name);
+    InputLimit.DEPTH.check(open.size(), use);
+    YamlNode value = written instanceof YamlScalar ? fill(written) : written;
+    open.remove(open.size() - 1);
+    values.put(name, value);
     return value;
   }
 
-  private String hint(String reference) {
-    String meant = DidYouMean.suggest(reference, variables.keySet());
-    return meant == null ? "${env:" + reference + "}" : "${" + meant + "}";
-  }
-
-  private static boolean ofName(int c) {
-    return c == '_' || c < 128 && Character.isLetterOrDigit(c);
-  }
-
-  private @Nullable String variable(YamlScalar raw, String name) {
-    String value = name.isEmpty() ? null : secrets.variable(name);
-    if (value == null) {
+  private void reportUnknown(String reference, SourceLocation location) {
+    if (reference.matches("\\w+")) {
+      String meant = DidYouMean.suggest(reference, variables.keySet());
       problems.error(
-          raw.location(),
-          "the environment variable " + name + " is not set",
-          "export " + name + " first; sudo removes variables unless it is configured to keep them");
-    } else if (value.isEmpty()) {
+          location,
+          "${" + reference + "} is not supported",
+          meant == null ? "${env:" + reference + "}" : "${" + meant + "}");
+    } else if (reference.matches("(?s)\\w+:?[-=?].*")) {
       problems.error(
-          raw.location(), "the environment variable " + name + " is empty", "set its value");
-      return null;
+          location, "defaults of the shell, as in ${NAME:-value}, are not supported", HINT);
+    } else {
+      problems.error(location, "${…} is not supported", HINT);
     }
-    return value;
-  }
-
-  private @Nullable String file(YamlScalar raw, String written) {
-    String why;
-    try {
-      Path path = LocalPaths.resolve(written, directory);
-      String value = withoutLineEnds(secrets.file(path));
-      if (!value.isEmpty()) {
-        return value;
-      }
-      why = "it is empty";
-    } catch (NoSuchFileException e) {
-      why = "it does not exist";
-    } catch (AccessDeniedException e) {
-      why = "permission denied";
-    } catch (InvalidPathException e) {
-      why = "this is not a valid path";
-    } catch (IOException e) {
-      // The exception's message contains the path at most, never the content.
-      why = e.getMessage() == null ? "it is not valid UTF-8" : String.valueOf(e.getMessage());
-    }
-    problems.error(
-        raw.location(),
-        "the file " + written + " cannot be inserted: " + why,
-        "relative paths start at the directory of the inventory");
-    return null;
-  }
-
-  private static String withoutLineEnds(String text) {
-    int end = text.length();
-    while (end > 0 && (text.charAt(end - 1) == '\n' || text.charAt(end - 1) == '\r')) {
-      end--;
-    }
-    return text.substring(0, end);
   }
 }

@@ -1,5 +1,7 @@
 package io.groundwork.inventory.read;
 
+import static io.groundwork.inventory.read.InventoryTree.TOP_KEYS;
+
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -8,19 +10,15 @@ import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.bind.Binder;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.UnknownKeys;
+import io.groundwork.inventory.tree.InputLimit;
 import io.groundwork.inventory.tree.ProblemList;
-import io.groundwork.inventory.tree.SourceLocation;
-import io.groundwork.inventory.tree.YamlNode;
 import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
-import io.groundwork.inventory.tree.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The given components define what the file may contain; this class knows none of them.
  */
 public final class InventoryLoader {
-  private static final List<String> TOP_KEYS =
-      List.of("cluster", "ssh", "sudo", "components", "hosts", "groups", Variables.KEY);
   private static final String HOSTS = "hosts";
   private static final int LONGEST_CLUSTER = 63;
 
   private final ProblemList problems;
   private final ComponentSchemas componentSchemas;
   private final SettingTypes settingTypes = new SettingTypes();
+  private final SettingCount settingCount = new SettingCount();
   private final Binder binder;
 
   private InventoryLoader(List<ComponentSchema> components, ProblemList problems) {
@@ -59,10 +56,16 @@ public final class InventoryLoader {
     ProblemList problems = new ProblemList(file);
     InventoryLoader loader = new InventoryLoader(components, problems);
     List<Path> files = loader.files(file);
-    YamlMap top = files.isEmpty() ? null : loader.read(files, Files.isDirectory(file), secrets);
-    LocatedProblems located = new LocatedProblems(top, problems);
-    Inventory draft = top == null ? null : loader.inventory(files.get(0), top, located);
-    return new LoadResult(draft, problems, located);
+    try {
+      YamlMap top = loader.read(files, Files.isDirectory(file), secrets);
+      LocatedProblems located = new LocatedProblems(top, problems);
+      Inventory draft = top == null ? null : loader.inventory(files.get(0), top, located);
+      return new LoadResult(draft, problems, located);
+    } catch (InputLimit.Exceeded e) {
+      ProblemList only = problems.ofSameFile();
+      e.report(only);
+      return new LoadResult(null, only, new LocatedProblems(null, only));
+    }
   }
 
   private List<Path> files(Path inventory) {
@@ -86,29 +89,13 @@ public final class InventoryLoader {
    * @return null if a file cannot be read
    */
   private @Nullable YamlMap read(List<Path> files, boolean folder, SecretSource secrets) {
-    Map<Path, String> texts = new LinkedHashMap<>();
-    for (Path file : files) {
-      ProblemList own = new ProblemList(file);
-      String text = InventoryFiles.read(file, own);
-      problems.addAll(own);
-      if (text != null) {
-        texts.put(file, text);
-      }
+    List<YamlMap> tops = InventoryTree.read(files, folder, problems);
+    if (tops.isEmpty()) {
+      return null;
     }
-    Path directory = directory(files.get(0));
-    Map<String, YamlScalar> variables = Variables.read(texts.values(), secrets, directory);
-    List<YamlMap> tops = new ArrayList<>();
-    for (Map.Entry<Path, String> e : texts.entrySet()) {
-      ProblemList own = new ProblemList(e.getKey());
-      Interpolation interpolation = new Interpolation(secrets, directory, variables, own);
-      Path named = folder ? e.getKey() : null;
-      YamlMap top = top(YamlReader.read(named, e.getValue(), own, interpolation), own);
-      problems.addAll(own);
-      if (top != null) {
-        tops.add(top);
-      }
-    }
-    return tops.size() < files.size() ? null : withPlainHosts(tops);
+    InsertedSecrets inserted = new InsertedSecrets(secrets, directory(files.get(0)), problems);
+    Interpolation interpolation = new Interpolation(inserted, Variables.of(tops), problems);
+    return withPlainHosts(tops.stream().map(interpolation::fill).toList());
   }
 
   private YamlMap withPlainHosts(List<YamlMap> tops) {
@@ -130,31 +117,14 @@ public final class InventoryLoader {
     }
     HostGroups groups = new HostGroups(all, componentSchemas, binder, problems);
     YamlMap hosts =
-        new HostExpansion(componentSchemas, settingTypes, groups, problems).expand(blocks);
+        new HostExpansion(componentSchemas, settingTypes, groups, settingCount, problems)
+            .expand(blocks);
     return all.with(HOSTS, hosts);
   }
 
   private static Path directory(Path file) {
     Path parent = file.toAbsolutePath().getParent();
     return parent == null ? file.toAbsolutePath() : parent;
-  }
-
-  private static @Nullable YamlMap top(@Nullable YamlNode root, ProblemList problems) {
-    if (root instanceof YamlMap map) {
-      return map;
-    }
-    boolean nothing =
-        root == null || root instanceof YamlScalar scalar && scalar.kind() != YamlScalar.Kind.TEXT;
-    if (nothing && !problems.hasErrors()) {
-      problems.error(
-          SourceLocation.START, "the file is empty", "create an inventory with: groundwork init");
-    } else if (root != null && !(root instanceof UnreadableNode)) {
-      problems.error(
-          root.location(),
-          "expected a map with these keys: " + String.join(", ", TOP_KEYS),
-          "start with cluster: NAME");
-    }
-    return null;
   }
 
   private Inventory inventory(Path file, YamlMap top, LocatedProblems located) {
@@ -172,11 +142,14 @@ public final class InventoryLoader {
     ClusterDefaults blocks =
         new ClusterDefaults(top, componentSchemas, settingTypes, binder, problems);
     HostSettings settings =
-        new HostSettings(componentSchemas, settingTypes, binder, blocks, problems);
-    HostReader reader = new HostReader(componentSchemas, binder, blocks, settings, problems);
+        new HostSettings(componentSchemas, settingTypes, binder, blocks, settingCount, problems);
+    HostReader reader =
+        new HostReader(
+            componentSchemas, binder, blocks, settings, new LoginFiles(directory(file)), problems);
     Map<String, Host> hosts = new HostsReader(binder, reader, problems).read(top, TOP_KEYS);
+    located.afterReading(hosts.keySet());
     new HostChecks(located).check(hosts.values());
-    return new Inventory(file, cluster, Collections.unmodifiableMap(hosts), problems.secrets());
+    return new Inventory(file, cluster, hosts, problems.secrets());
   }
 
   private void reportUnknownKey(String key, YamlMap.Entry entry) {

@@ -10,30 +10,72 @@ import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the place of a problem in the file by its keys from the top. A setting that is missing in a
  * host's block was inherited, so the place is where the cluster's value is written. A setting that
  * is missing in the cluster's block is reported at each host that has it.
+ *
+ * <p>Problems that only follow from an error of the reader are omitted.
  */
 final class LocatedProblems implements Problems {
   private final @Nullable YamlNode root;
   private final ProblemList problems;
+  private Predicate<SourceLocation> isUnreadable = location -> false;
+  private boolean areRolesIncomplete;
 
   LocatedProblems(@Nullable YamlNode root, ProblemList problems) {
     this.root = root;
     this.problems = problems;
   }
 
+  /**
+   * Notes what the reader has refused.
+   *
+   * @param read the names of the hosts that could be read
+   */
+  void afterReading(Set<String> read) {
+    isUnreadable = problems.errorsSoFar();
+    YamlMap.Entry hosts = entry(root, "hosts");
+    if (problems.hasErrors() && hosts != null && hosts.value() instanceof YamlMap blocks) {
+      blocks
+          .entries()
+          .forEach(
+              (name, host) -> areRolesIncomplete |= !read.contains(name) || hasUnreadRole(host));
+    }
+  }
+
+  private boolean hasUnreadRole(YamlMap.Entry host) {
+    YamlMap.Entry roles = entry(host.value(), "roles");
+    return roles != null
+        && roles.value().asItems().stream().anyMatch(role -> isUnreadable.test(role.location()));
+  }
+
   @Override
   public void error(String message, @Nullable String hint, String... place) {
-    places(place).forEach(each -> problems.error(each, message, hint));
+    for (SourceLocation each : newPlaces(place)) {
+      problems.error(each, message, hint);
+    }
   }
 
   @Override
   public void warning(String message, @Nullable String hint, String... place) {
-    places(place).forEach(each -> problems.warning(each, message, hint));
+    for (SourceLocation each : newPlaces(place)) {
+      if (!problems.isSuspect(each)) {
+        problems.warning(each, message, hint);
+      }
+    }
+  }
+
+  /** A role that no host seems to have may be the one of a host that could not be read. */
+  private List<SourceLocation> newPlaces(String... keys) {
+    boolean isAboutRoles = keys.length == 3 && keys[2].equals("roles");
+    return isAboutRoles && areRolesIncomplete
+        ? List.of()
+        : places(keys).stream().filter(isUnreadable.negate()).toList();
   }
 
   @Override
@@ -96,7 +138,8 @@ final class LocatedProblems implements Problems {
   /** Returns a map's entry, or a list's item by its index or text. */
   private static YamlMap.@Nullable Entry entry(@Nullable YamlNode node, String key) {
     if (node instanceof YamlMap map) {
-      return map.entry(key);
+      boolean isListOfOne = key.equals("0") && map.entry(key) == null;
+      return isListOfOne ? new YamlMap.Entry(map.location(), map) : map.entry(key);
     }
     if (node instanceof YamlList list) {
       for (int i = 0; i < list.items().size(); i++) {

@@ -1,8 +1,7 @@
 package io.groundwork.inventory.read;
 
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +17,9 @@ public interface SecretSource {
   /**
    * Returns the text of a file.
    *
-   * @throws IOException if it cannot be read, is not UTF-8, or is larger than {@link #LARGEST}
+   * @throws IOException if it cannot be read, is no text, or is larger than {@link #LARGEST}
    */
-  String file(Path path) throws IOException;
+  TextFile file(Path path) throws IOException;
 
   /** Returns a source that reads this process's environment and the files of this machine. */
   static SecretSource ofThisMachine() {
@@ -31,11 +30,8 @@ public interface SecretSource {
       }
 
       @Override
-      public String file(Path path) throws IOException {
-        if (Files.size(path) > LARGEST) {
-          throw new IOException("it is larger than 64 KiB");
-        }
-        return Files.readString(path, StandardCharsets.UTF_8);
+      public TextFile file(Path path) throws IOException {
+        return TextFile.read(path, LARGEST);
       }
     };
   }

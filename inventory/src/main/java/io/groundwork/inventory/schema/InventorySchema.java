@@ -8,6 +8,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host.Ssh;
 import io.groundwork.inventory.Host.Sudo;
 import io.groundwork.inventory.bind.SettingTypes;
+import io.groundwork.inventory.bind.TemplateKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,8 @@ public final class InventorySchema {
   private static final String HOST =
       "^(?=.*[A-Za-z-])([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)"
           + "(\\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$";
-  private static final String HOST_RANGE = "^[A-Za-z0-9.-]*\\[[0-9][0-9, -]*\\][A-Za-z0-9.-]*$";
+  private static final String HOST_RANGE =
+      "^[A-Za-z0-9.-]*[\\[{][0-9][0-9,:. -]*[\\]}][A-Za-z0-9.-]*$";
 
   private final List<ComponentSchema> components;
   private final SettingSchema settings = new SettingSchema(new SettingTypes());
@@ -60,6 +62,7 @@ public final class InventorySchema {
     properties.put("hosts", described("The hosts, by name, such as k1 or k[01-30].", hosts()));
     properties.put("variables", described("Texts that values refer to as ${NAME}.", variables()));
     schema.put("properties", properties);
+    schema.put("patternProperties", map("^" + TemplateKeys.PREFIX, Map.of()));
     schema.put("$defs", definitions());
     return schema;
   }
@@ -139,18 +142,14 @@ public final class InventorySchema {
         roles.add(component.name());
       }
     }
-    Map<String, Object> schema = map("type", List.of("array", "null"));
+    Map<String, Object> schema =
+        roles.isEmpty() ? names() : SettingSchema.listOrOne(map("enum", roles));
     schema.put("uniqueItems", true);
-    if (!roles.isEmpty()) {
-      schema.put("items", map("enum", roles));
-    }
     return schema;
   }
 
   private static Map<String, Object> names() {
-    Map<String, Object> schema = map("type", List.of("array", "null"));
-    schema.put("items", map("type", "string"));
-    return schema;
+    return SettingSchema.listOrOne(map("type", "string"));
   }
 
   private static Map<String, Object> closed(Map<String, Object> properties, Object type) {

@@ -3,6 +3,7 @@ package io.groundwork.inventory.schema;
 import io.groundwork.inventory.bind.SettingType;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.SettingsRecordType;
+import io.groundwork.inventory.bind.SettingsRecordType.Form;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.YamlNode;
@@ -10,12 +11,13 @@ import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.tree.YamlReader;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,9 @@ final class SettingSchema {
   private static final String FILLED = ".*\\$\\{.+\\}.*";
 
   /** Ids of a range of hosts; YAML reads them as a list if they are not in quotes. */
-  private static final String IDS = "\\[?[0-9][0-9, -]*\\]?";
+  private static final String IDS = "\\[?[0-9][0-9,:. -]*\\]?";
+
+  private static final Pattern LETTER = Pattern.compile("[a-z]");
 
   private final SettingTypes settingTypes;
 
@@ -76,27 +80,47 @@ final class SettingSchema {
       return whole(settingField);
     }
     if (settingType instanceof SettingType.BooleanValue) {
-      Map<String, Object> schema = map("type", List.of("boolean", "string", "null"));
-      schema.put("pattern", "^(true|false|" + FILLED + ")$");
+      Map<String, Object> schema = map("type", List.of("boolean", "string", "integer", "null"));
+      schema.put(
+          "pattern", "^(" + anyCase("true|false|yes|no|y|n|on|off|1|0") + "|" + FILLED + ")$");
+      schema.put("minimum", 0);
+      schema.put("maximum", 1);
       return schema;
     }
     if (settingType instanceof SettingType.Choice choice) {
       return choice(choice);
     }
     if (settingType instanceof SettingType.ListValue listValue) {
-      Map<String, Object> schema = map("type", List.of("array", "null"));
-      schema.put("items", of(listValue.item(), settingField));
-      return schema;
+      return listOrOne(of(listValue.item(), settingField));
     }
     if (settingType instanceof SettingType.MapValue mapValue) {
       Map<String, Object> schema = map("type", List.of("object", "null"));
-      schema.put("additionalProperties", of(mapValue.value(), settingField));
+      Map<String, Object> value = of(mapValue.value(), settingField);
+      schema.put(
+          "additionalProperties",
+          settingField.form() == Form.PROPERTIES ? listOrOne(value) : value);
       return schema;
     }
     if (settingType instanceof SettingType.Nested nested) {
       return record(nested.type(), true, true);
     }
     return map("type", List.of("string", "number", "boolean", "null"));
+  }
+
+  /** Returns the schema of a list, for which one item or a text with commas may stand. */
+  static Map<String, Object> listOrOne(Map<String, Object> item) {
+    Map<String, Object> list = map("type", List.of("array", "null"));
+    list.put("items", item);
+    Map<String, Object> several = map("type", "string");
+    several.put("pattern", ",");
+    return map("anyOf", List.of(list, item, several));
+  }
+
+  /** Returns a pattern that ignores case, for which JSON Schema has no flag. */
+  private static String anyCase(String pattern) {
+    return LETTER
+        .matcher(pattern)
+        .replaceAll(c -> "[$0" + c.group().toUpperCase(Locale.ROOT) + "]");
   }
 
   private static Map<String, Object> whole(SettingField settingField) {
@@ -107,7 +131,10 @@ final class SettingSchema {
     if (settingField.max() != Long.MAX_VALUE) {
       schema.put("maximum", settingField.max());
     }
-    String plain = "0|-?[1-9][0-9]*|" + FILLED;
+    String plain = "0|-?[1-9][0-9_]*|" + FILLED;
+    if (settingField.form() == Form.SECONDS) {
+      plain += "|([0-9.]+ ?[A-Za-z]+ ?)+|P.+";
+    }
     if (settingField.numberedFrom() >= 0) {
       schema.put("type", List.of("integer", "string", "array", "null"));
       schema.put("items", map("pattern", "^" + IDS + "$"));
@@ -127,7 +154,13 @@ final class SettingSchema {
     }
     words.add(null);
     Map<String, Object> filled = map("type", "string");
-    filled.put("pattern", "^" + FILLED + "$");
+    filled.put(
+        "pattern",
+        "^("
+            + anyCase(String.join("|", choice.words())).replace("-", "[-_]")
+            + "|"
+            + FILLED
+            + ")$");
     return map("anyOf", List.of(map("enum", words), filled));
   }
 
@@ -143,8 +176,7 @@ final class SettingSchema {
         !(settingField.settingType() instanceof SettingType.ListValue
             || settingField.settingType() instanceof SettingType.MapValue
             || settingField.settingType() instanceof SettingType.Nested);
-    YamlNode read =
-        single ? null : YamlReader.read(text, new ProblemList(Path.of("default")), TextFilter.NONE);
+    YamlNode read = single ? null : YamlReader.read(text, new ProblemList(Path.of("default")));
     return read == null ? text : plain(read);
   }
 

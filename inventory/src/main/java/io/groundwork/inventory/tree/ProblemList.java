@@ -7,28 +7,43 @@ import io.groundwork.inventory.Secret;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects all problems of an inventory, without duplicates from inherited settings. Masks the
- * secrets in their messages.
+ * Collects all problems of an inventory, without duplicates from inherited settings and aliases.
+ * Masks the secrets in their messages.
  */
 public final class ProblemList {
-  private static final Pattern NAME = Pattern.compile("[\\w-]+(\\.[\\w-]+)*");
+  private static final Pattern NAME = Pattern.compile("[\\w-]++(\\.[\\w-]++)*+");
 
   private final Path file;
-  private final List<Problem> problems = new ArrayList<>();
+  private final List<Found> problems = new ArrayList<>();
+  private final Map<SourceLocation, Problem> suspects = new HashMap<>();
   private final Set<String> reported = new HashSet<>();
-  private final Set<String> secrets = new HashSet<>();
+  private final Map<String, Secret> secrets = new HashMap<>();
   private final Set<String> similarHosts = new HashSet<>();
   private boolean failed;
 
+  /**
+   * @param written where the text stands that has the problem; for an alias, at its anchor
+   */
+  private record Found(Problem problem, SourceLocation written) {}
+
   public ProblemList(Path file) {
     this.file = file;
+  }
+
+  /** Returns an empty list for the same file. */
+  public ProblemList ofSameFile() {
+    return new ProblemList(file);
   }
 
   /** Adds an error. */
@@ -39,8 +54,7 @@ public final class ProblemList {
 
   /** Adds an error about the file as a whole. */
   public void fileError(String message, @Nullable String hint) {
-    failed = true;
-    add(new SourceLocation(0, 0), Severity.ERROR, message, hint);
+    error(SourceLocation.WHOLE_FILE, message, hint);
   }
 
   /** Adds a warning. */
@@ -48,10 +62,38 @@ public final class ProblemList {
     add(location, Severity.WARNING, message, hint);
   }
 
+  /**
+   * Adds something that is probably not meant. It is a warning at the first place, unless there is
+   * an error at one of the places: then it is the cause in that error's message.
+   */
+  public void suspect(List<SourceLocation> places, String message, String hint) {
+    Problem warning = problem(places.get(0).written(), Severity.WARNING, message, hint);
+    for (SourceLocation place : places) {
+      suspects.putIfAbsent(key(place), warning);
+    }
+  }
+
+  /** Checks whether a suspect was added for this place. */
+  public boolean isSuspect(SourceLocation location) {
+    return suspects.containsKey(key(location));
+  }
+
+  /** Returns a test for the places that have an error now. */
+  public Predicate<SourceLocation> errorsSoFar() {
+    Set<SourceLocation> places = new HashSet<>();
+    for (Found found : problems) {
+      if (found.problem().severity() == Severity.ERROR) {
+        places.add(found.written());
+      }
+    }
+    return location -> places.contains(key(location));
+  }
+
   /** Adds everything that was collected for one of the files. */
   public void addAll(ProblemList other) {
     problems.addAll(other.problems);
-    secrets.addAll(other.secrets);
+    other.suspects.forEach(suspects::putIfAbsent);
+    other.secrets.values().forEach(this::secret);
     failed |= other.failed;
   }
 
@@ -69,42 +111,40 @@ public final class ProblemList {
   }
 
   /** Adds a text that must be masked in messages. */
-  public void secret(String text) {
-    if (!text.isEmpty()) {
-      secrets.add(text);
+  public void secret(Secret secret) {
+    if (!secret.reveal().isEmpty()) {
+      secrets.merge(secret.reveal(), secret, (one, two) -> one.hadByteOrderMark() ? one : two);
     }
   }
 
   /** Returns the texts that must never be shown. */
   public List<Secret> secrets() {
-    List<Secret> all = new ArrayList<>(secrets.size());
-    for (String text : secrets) {
-      all.add(new Secret(text));
-    }
-    return List.copyOf(all);
+    return List.copyOf(secrets.values());
   }
 
   /** Adds a problem of another file that this one names. */
   public void add(Problem problem) {
     failed |= problem.severity() == Severity.ERROR;
-    problems.add(problem);
+    problems.add(
+        new Found(problem, new SourceLocation(problem.file(), problem.line(), problem.column())));
   }
 
   /** Returns all problems so far, in the order of the file, with secrets masked. */
   public List<Problem> all() {
     Masker masker = new Masker(secrets());
+    Set<Problem> unexplained = new LinkedHashSet<>(suspects.values());
     List<Problem> all = new ArrayList<>(problems.size());
-    for (Problem p : problems) {
-      String hint = p.hint();
-      all.add(
-          new Problem(
-              p.file(),
-              p.line(),
-              p.column(),
-              p.severity(),
-              masker.mask(p.message()),
-              hint == null ? null : masker.mask(hint)));
+    for (Found found : problems) {
+      Problem p = found.problem();
+      Problem cause = p.severity() == Severity.ERROR ? suspects.get(found.written()) : null;
+      if (cause == null) {
+        all.add(masked(p, p.message(), p.hint(), masker));
+      } else {
+        unexplained.remove(cause);
+        all.add(masked(p, p.message() + "; " + cause.message(), cause.hint(), masker));
+      }
     }
+    unexplained.forEach(p -> all.add(masked(p, p.message(), p.hint(), masker)));
     if (all.size() > 1) {
       all.sort(
           Comparator.comparing(Problem::file)
@@ -114,12 +154,37 @@ public final class ProblemList {
     return List.copyOf(all);
   }
 
+  private static Problem masked(Problem p, String message, @Nullable String hint, Masker masker) {
+    return new Problem(
+        p.file(),
+        p.line(),
+        p.column(),
+        p.severity(),
+        masker.mask(message),
+        hint == null ? null : masker.mask(hint));
+  }
+
   private void add(
       SourceLocation location, Severity severity, String message, @Nullable String hint) {
-    if (reported.add(location + ":" + withoutSimilarHosts(message))) {
-      Path where = location.file() == null ? file : location.file();
-      problems.add(new Problem(where, location.line(), location.column(), severity, message, hint));
+    if (reported.add(location.written() + ":" + withoutSimilarHosts(message))) {
+      String origin =
+          location.anchor() == null ? "" : " (the alias takes this from " + location.anchor() + ")";
+      problems.add(new Found(problem(location, severity, message + origin, hint), key(location)));
     }
+  }
+
+  private Problem problem(
+      SourceLocation location, Severity severity, String message, @Nullable String hint) {
+    Path where = location.file() == null ? file : location.file();
+    return new Problem(where, location.line(), location.column(), severity, message, hint);
+  }
+
+  /** Returns where a text is written, always with its file. */
+  private SourceLocation key(SourceLocation location) {
+    SourceLocation written = location.written();
+    return written.file() == null
+        ? new SourceLocation(file, written.line(), written.column())
+        : written;
   }
 
   private String withoutSimilarHosts(String message) {

@@ -7,8 +7,13 @@ import org.jspecify.annotations.Nullable;
  * A position in the file; line and column are 1-based.
  *
  * @param file null if the inventory is a single file
+ * @param anchor if this is the position of an alias: where the value is written that it stands for
  */
-public record SourceLocation(@Nullable Path file, int line, int column) {
+public record SourceLocation(
+    @Nullable Path file, int line, int column, @Nullable SourceLocation anchor) {
+
+  /** Stands for a file as a whole. */
+  public static final SourceLocation WHOLE_FILE = new SourceLocation(0, 0);
 
   /** The start of a file. */
   public static final SourceLocation START = new SourceLocation(1, 1);
@@ -18,6 +23,21 @@ public record SourceLocation(@Nullable Path file, int line, int column) {
   /** Creates a position in the only file. */
   public SourceLocation(int line, int column) {
     this(null, line, column);
+  }
+
+  /** Creates the position of a text that is written there. */
+  public SourceLocation(@Nullable Path file, int line, int column) {
+    this(file, line, column, null);
+  }
+
+  /** Returns where the text is written. */
+  public SourceLocation written() {
+    return anchor == null ? this : anchor;
+  }
+
+  /** Returns the position of an alias for the text at this position. */
+  SourceLocation usedAt(SourceLocation alias) {
+    return new SourceLocation(alias.file, alias.line, alias.column, written());
   }
 
   /** Splits a text into lines as YAML defines them. */

@@ -1,17 +1,17 @@
 package io.groundwork.inventory.tree;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Translates errors of the YAML parser into plain messages, at the place where a user would look
  * for the mistake. Never quotes the file, because the text may be a password.
  */
 final class SyntaxProblem {
-  static final String HINT =
+  private static final String HINT =
       "check this line and the previous one for a missing colon, quote or bracket";
 
   private final String text;
@@ -22,42 +22,82 @@ final class SyntaxProblem {
     this.problems = problems;
   }
 
-  static void report(JsonProcessingException e, String text, ProblemList problems) {
+  static void report(RuntimeException e, String text, ProblemList problems) {
     SyntaxProblem problem = new SyntaxProblem(text, problems);
-    if (e.getCause() instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
+    if (e instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
       problem.report(marked);
-      return;
+    } else if (e instanceof ReaderException control) {
+      int at = Math.max(0, text.indexOf(control.getCodePoint()));
+      problem.error(
+          SourceLocation.after(text.substring(0, at)),
+          "the file contains " + UnusualCharacters.name(control.getCodePoint()),
+          "remove it, or check that this is a text file");
+    } else {
+      problem.error(SourceLocation.START, SyntaxWords.OTHER.message, HINT);
     }
-    JsonLocation at = e.getLocation();
-    SourceLocation sourceLocation =
-        at == null || at.getLineNr() < 1
-            ? SourceLocation.START
-            : new SourceLocation(at.getLineNr(), Math.max(1, at.getColumnNr()));
-    SyntaxWords words = SyntaxWords.of(String.valueOf(e.getOriginalMessage()));
-    problem.error(sourceLocation, words.message, words.hint);
   }
 
   private void report(MarkedYAMLException e) {
     SyntaxWords words = SyntaxWords.of(e.getContext() + "; " + e.getProblem());
     SourceLocation location = place(e.getProblemMark());
     SourceLocation begun = e.getContextMark() == null ? location : place(e.getContextMark());
+    if (reportPasted(words == SyntaxWords.NO_COLON ? begun : location, words)) {
+      return;
+    }
     switch (words) {
       case NO_COLON, QUOTE -> error(begun, words.message, words.hint);
       case FLOW_MAP, FLOW_LIST ->
           error(location, words.message + " that starts at " + begun, words.hint);
+      case BLOCK_END -> blockEnd(location, words);
       case VALUES -> values(location, words);
       default -> error(location, words.message, words.hint);
     }
+  }
+
+  /**
+   * Reports a line of another language, or a typographic character, if one is where the parser
+   * stopped. A line without a colon stops it only in the next line.
+   */
+  private boolean reportPasted(SourceLocation location, SyntaxWords words) {
+    String[] lines = SourceLocation.lines(text);
+    int last = Math.min(location.line(), lines.length) - 1;
+    boolean looksBack = words == SyntaxWords.VALUES || words == SyntaxWords.DOCUMENT;
+    for (int i : looksBack ? List.of(previous(lines, last), last) : List.of(last)) {
+      if (i < 0) {
+        continue;
+      }
+      if (ForeignSyntax.report(lines[i], i + 1, problems)) {
+        return true;
+      }
+      String code = lines[i].replaceFirst("(^|\\s)#.*", "");
+      for (int at = 0; at < code.length(); at++) {
+        char c = code.charAt(at);
+        if (UnusualCharacters.isUnusual(c)) {
+          error(
+              new SourceLocation(i + 1, code.codePointCount(0, at) + 1),
+              words.message + "; the line has " + UnusualCharacters.name(c),
+              "type it again as plain \", ', -, : or space");
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns the index of the last line with content before this one, or -1. */
+  private static int previous(String[] lines, int index) {
+    int before = Math.min(index, lines.length) - 1;
+    while (before >= 0 && (lines[before].isBlank() || lines[before].strip().startsWith("#"))) {
+      before--;
+    }
+    return before;
   }
 
   /** Reports an unexpected colon, which has three common causes. */
   private void values(SourceLocation location, SyntaxWords words) {
     String[] lines = SourceLocation.lines(text);
     String line = location.line() <= lines.length ? lines[location.line() - 1] : "";
-    int before = location.line() - 2;
-    while (before >= 0 && (lines[before].isBlank() || lines[before].strip().startsWith("#"))) {
-      before--;
-    }
+    int before = previous(lines, location.line() - 1);
     if (line.indexOf(": ") >= 0 && line.indexOf(": ") < location.column() - 2) {
       error(location, "unexpected second colon in this line", "put text with a colon in quotes");
     } else if (before >= 0 && !hasKey(lines[before])) {
@@ -66,6 +106,23 @@ final class SyntaxProblem {
           new SourceLocation(before + 1, column),
           "a colon, or the space after it, is missing in this line",
           "write key: value");
+    } else {
+      error(location, words.message, words.hint);
+    }
+  }
+
+  /** Reports text after the end of a value, or else the indentation. */
+  private void blockEnd(SourceLocation location, SyntaxWords words) {
+    String[] lines = SourceLocation.lines(text);
+    String line = location.line() <= lines.length ? lines[location.line() - 1] : "";
+    String before = line.substring(0, Math.min(line.length(), location.column() - 1)).strip();
+    if (before.endsWith("}}") && before.contains("{{")) {
+      error(location, "a value that begins with {{ needs quotes", YamlReader.TEMPLATE_HINT);
+    } else if (!before.isEmpty() && "\"']}".indexOf(before.charAt(before.length() - 1)) >= 0) {
+      error(
+          location,
+          "unexpected text after the closing quote or bracket",
+          "remove it, or put the whole value in single quotes");
     } else {
       error(location, words.message, words.hint);
     }
@@ -136,18 +193,10 @@ final class SyntaxProblem {
         "while scanning a double-quoted scalar",
         "the text in double quotes is not valid",
         "close the quote; write \\\\ for a backslash, or use single quotes"),
-    BRACES(
-        "field name",
-        "expected a key, not a map or a list",
-        "templates like {{ name }} are not supported; write \"${env:NAME}\""),
     START_CHARACTER(
         "cannot start any token",
         "the text starts with a reserved character of YAML (@, %, `)",
         "put the text in quotes"),
-    CONTROL(
-        "special characters are not allowed",
-        "the file contains a control character",
-        "remove it, or check that this is a text file"),
     DOCUMENT(
         "<document start>",
         "unexpected text after the end of the previous map, list or value",

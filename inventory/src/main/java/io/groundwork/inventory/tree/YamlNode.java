@@ -1,8 +1,10 @@
 package io.groundwork.inventory.tree;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A node of the YAML tree, with its position in the file. */
@@ -10,6 +12,27 @@ public sealed interface YamlNode {
 
   /** Returns the position where the node begins. */
   SourceLocation location();
+
+  /**
+   * Returns the items of a node that stands where a list is expected. A single value is a list of
+   * one. A text with commas is the list of its parts, unless it is an option or a secret.
+   */
+  default List<YamlNode> asItems() {
+    if (this instanceof YamlList list) {
+      return list.items();
+    }
+    if (!(this instanceof YamlScalar scalar)) {
+      return List.of(this);
+    }
+    if (scalar.kind() != YamlScalar.Kind.TEXT) {
+      return List.of();
+    }
+    return scalar.isInterpolated() || scalar.text().startsWith("-")
+        ? List.of(this)
+        : Arrays.stream(scalar.text().split(",", -1))
+            .<YamlNode>map(part -> scalar.withText(part.strip()))
+            .toList();
+  }
 
   /** A list. */
   record YamlList(SourceLocation location, List<YamlNode> items) implements YamlNode {}
@@ -31,6 +54,16 @@ public sealed interface YamlNode {
       EMPTY,
       /** {@code null} or {@code ~}, which has the same effect as no key. */
       NULL
+    }
+
+    /** Returns the same value at another position. */
+    public YamlScalar at(SourceLocation other) {
+      return new YamlScalar(other, text, kind, isInterpolated);
+    }
+
+    /** Returns another text at the same position. */
+    public YamlScalar withText(String other) {
+      return new YamlScalar(location, other, kind, isInterpolated);
     }
 
     /**
@@ -109,6 +142,20 @@ public sealed interface YamlNode {
       Map<String, Entry> all = new LinkedHashMap<>(entries);
       all.put(key, new Entry(before == null ? value.location() : before.keyLocation(), value));
       return new YamlMap(location, all);
+    }
+
+    /** Returns this map with each value replaced; the same instance if none changes. */
+    @SuppressWarnings("ReferenceEquality") // Comparing whole trees would be slow.
+    public YamlMap withValues(BiFunction<String, YamlNode, YamlNode> replacement) {
+      Map<String, Entry> changed = entries;
+      for (Map.Entry<String, Entry> e : entries.entrySet()) {
+        YamlNode value = replacement.apply(e.getKey(), e.getValue().value());
+        if (value != e.getValue().value()) {
+          changed = changed == entries ? new LinkedHashMap<>(entries) : changed;
+          changed.put(e.getKey(), new Entry(e.getValue().keyLocation(), value));
+        }
+      }
+      return changed == entries ? this : new YamlMap(location, changed);
     }
 
     /** Returns this map without a key. */

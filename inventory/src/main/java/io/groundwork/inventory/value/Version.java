@@ -27,13 +27,14 @@ public final class Version implements Comparable<Version> {
    *
    * @throws IllegalArgumentException if the text is not a version
    */
-  public static Version parse(String text) {
+  public static Version parse(String written) {
+    String text = withoutPrefix(written);
     List<Integer> numbers = new ArrayList<>();
     int at = 0;
     while (true) {
       int end = digits(text, at);
       if (end == at || end - at > MOST_DIGITS) {
-        throw notOne(text);
+        throw notOne(written);
       }
       numbers.add(Integer.parseInt(text.substring(at, end)));
       at = end;
@@ -43,6 +44,17 @@ public final class Version implements Comparable<Version> {
       at++;
     }
     return new Version(text, List.copyOf(numbers), suffix(text, at));
+  }
+
+  /** Returns a version without the v that tags of releases have before it: v1.34.1. */
+  public static String withoutPrefix(String text) {
+    boolean hasPrefix = (text.startsWith("v") || text.startsWith("V")) && digits(text, 1) > 1;
+    return hasPrefix ? text.substring(1) : text;
+  }
+
+  /** Checks whether the version has three numbers, as that of a release has. */
+  public boolean isComplete() {
+    return numbers.size() >= 3;
   }
 
   /** Returns the version as written. */
@@ -149,6 +161,6 @@ public final class Version implements Comparable<Version> {
 
   private static IllegalArgumentException notOne(String text) {
     return new IllegalArgumentException(
-        "'" + text + "' is not a valid version, expected a version such as 3.9.1");
+        "'" + text + "' is not a valid version, expected numbers such as 1.2.3");
   }
 }

@@ -8,7 +8,6 @@ import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlReader;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,7 @@ class BinderTest {
   record BadDefault(@Setting(doc = "X.", value = "many") int x) {}
 
   private @Nullable Record bind(Class<? extends Record> type, String yaml) {
-    YamlMap map = (YamlMap) YamlReader.read(yaml, problems, TextFilter.NONE);
+    YamlMap map = (YamlMap) YamlReader.read(yaml, problems);
     return new Binder(new SettingTypes(), problems).bind(type, map, SourceLocation.START, "it");
   }
 

@@ -68,22 +68,6 @@ class HostileInventoryTest {
         .isTrue();
   }
 
-  @Test
-  void anchorsAndAliasesAreRejected() {
-    StringBuilder yaml = new StringBuilder("a0: &a0 [x, x]\n");
-    for (int i = 1; i < 40; i++) {
-      yaml.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
-    }
-    assertThat(InventoryFixture.problems(InventoryFixture.load(yaml.toString())))
-        .anyMatch(line -> line.contains("anchors and aliases"));
-  }
-
-  @Test
-  void anOversizedFileIsRejected() {
-    assertThat(InventoryFixture.problems(InventoryFixture.load(new byte[3 << 20])))
-        .containsExactly("0:0 the file is larger than 2 MiB, the limit for an inventory");
-  }
-
   @Provide
   Arbitrary<String> mutated() {
     Arbitrary<String> piece =

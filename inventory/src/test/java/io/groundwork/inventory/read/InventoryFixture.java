@@ -3,6 +3,7 @@ package io.groundwork.inventory.read;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import io.groundwork.inventory.value.Cidr;
 import io.groundwork.inventory.value.Heap;
@@ -10,7 +11,6 @@ import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -134,11 +134,11 @@ public final class InventoryFixture {
     }
 
     @Override
-    public String file(Path path) throws IOException {
+    public TextFile file(Path path) throws IOException {
       if (path.endsWith("kafka3.password")) {
-        return "file-secret-7\n";
+        return new TextFile("file-secret-7\n", false);
       }
-      throw new NoSuchFileException(path.toString());
+      return SecretSource.ofThisMachine().file(path);
     }
   }
 

@@ -144,7 +144,7 @@ class InventoryLoaderTest {
                 + " start with a letter or digit]",
             "2:1 unknown key 'shh' [ssh]",
             "3:1 jdk is not configured, but kafka needs it [add components: {jdk: {archive: …}}]",
-            "4:20 version: 'three' is not a valid version, expected a version such as 3.9.1",
+            "4:20 version: 'three' is not a valid version, expected numbers such as 1.2.3",
             "4:44 kafka: unknown key 'prot' [port]",
             "4:56 kafka: id must be set for each host [set kafka: {id: …} in the blocks of the"
                 + " hosts]",

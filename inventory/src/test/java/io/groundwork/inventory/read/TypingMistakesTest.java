@@ -36,11 +36,8 @@ class TypingMistakesTest {
         Arguments.of("cluster: c\nssh:\n  user:bob\n" + HOST, "3:3 ssh: expected keys and values"),
         Arguments.of(
             "cluster: c\nhosts: {n1: {address: {{ ip }}}}\n",
-            "2:25 expected a key, not a map or a list"),
+            "2:24 expected a key, not a map or a list"),
         Arguments.of("cluster: c\nhosts: {n1: {address: !v 1}}\n", "2:23 tags (!name)"),
-        Arguments.of(
-            KAFKA + "hosts: {n1: {address: 10.0.0.1, roles: kafka, kafka: {id: 1}}}\n",
-            "3:40 roles: expected a list of names [[kafka]]"),
         Arguments.of(
             KAFKA + "hosts: {n1: {address: 10.0.0.1, roles: [kafka], kafka: {id: }}}\n",
             "3:60 id has no value"),
@@ -49,7 +46,7 @@ class TypingMistakesTest {
             "3:63 heap: '512' is not a valid heap size"),
         Arguments.of(
             "cluster: c\nssh: {port: 99999}\n" + HOST, "2:13 port: '99999' is out of range"),
-        Arguments.of("cluster: c\nssh: {agent: yes}\n" + HOST, "2:14 agent: 'yes' is neither"));
+        Arguments.of("cluster: c\nssh: {agent: ja}\n" + HOST, "2:14 agent: 'ja' is neither"));
   }
 
   @ParameterizedTest

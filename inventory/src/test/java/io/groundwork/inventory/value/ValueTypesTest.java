@@ -16,7 +16,13 @@ class ValueTypesTest {
     "512m,536870912,512m",
     "2g,2147483648,2g",
     "2G,2147483648,2g",
-    "65536k,67108864,65536k"
+    "65536k,67108864,65536k",
+    "1024m,1073741824,1024m",
+    "1GB,1073741824,1g",
+    "512 MiB,536870912,512m",
+    "2Gi,2147483648,2g",
+    "2.0g,2147483648,2g",
+    "1.5G,1610612736,1536m"
   })
   void heapSizesAreParsed(String text, long bytes, String jvm) {
     assertThat(Heap.parse(text)).isEqualTo(new Heap(bytes, jvm));
@@ -24,7 +30,19 @@ class ValueTypesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "m", "512", "512mb", "-1g", "1.5g", "0g", "4k", "99999999999g", " 1g", "1t"})
+      strings = {
+        "",
+        "m",
+        "512",
+        "512b",
+        "-1g",
+        "1,5g",
+        "0g",
+        "4k",
+        "99999999999g",
+        "-Xmx1g",
+        "999999999t"
+      })
   void invalidHeapSizesAreRejected(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> Heap.parse(text));
   }
@@ -50,7 +68,7 @@ class ValueTypesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "v3.9", "3.", ".9", "3..9", "3.x", "latest", "3.9 ", "99999999999", "3.9-"})
+      strings = {"", "v", "3.", ".9", "3..9", "3.x", "latest", "3.9 ", "99999999999", "3.9-"})
   void invalidVersionsAreRejected(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> Version.parse(text));
   }

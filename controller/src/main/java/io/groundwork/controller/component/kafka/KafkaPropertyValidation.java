@@ -56,6 +56,12 @@ final class KafkaPropertyValidation {
           "offsets.topic.replication.factor",
           "transaction.state.log.replication.factor");
 
+  private static final Set<String> INTERNAL_REPLICAS =
+      Set.of(
+          "offsets.topic.replication.factor",
+          "transaction.state.log.replication.factor",
+          "share.coordinator.state.topic.replication.factor");
+
   private KafkaPropertyValidation() {}
 
   static void check(Inventory inventory, SettingProblems settings) {
@@ -115,6 +121,14 @@ final class KafkaPropertyValidation {
       return new Violation(
           name + " is " + value + ", but the number of brokers is " + brokers,
           "set at most " + brokers + ", or these topics cannot be created");
+    }
+    if (INTERNAL_REPLICAS.contains(name) && value.strip().equals("1") && brokers > 1) {
+      return Violation.warning(
+          name
+              + " is 1, as in Apache's sample file: this topic fails with one of the "
+              + brokers
+              + " brokers",
+          "remove the property, so that the topic gets up to three replicas");
     }
     return SettingRules.property(name, OURS);
   }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
@@ -96,7 +95,7 @@ public record KafkaSettings(
     boolean known =
         isKraft(version)
             ? KafkaFeatures.levels(version) != null
-            : SettingRules.version(version, 3, 5, 9, "") == null;
+            : version.number(0) == 3 && version.number(1) >= 5 && version.number(1) <= 9;
     return known
         ? null
         : new Violation(

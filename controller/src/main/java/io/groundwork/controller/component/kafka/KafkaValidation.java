@@ -33,7 +33,7 @@ final class KafkaValidation {
 
   static void check(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, Broker.NAME);
-    settings.check(h -> KafkaSettings.unsupported(of(h).version()), "version");
+    settings.check(h -> version(of(h).version()), "version");
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
@@ -51,6 +51,11 @@ final class KafkaValidation {
     KafkaProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());
     checkIds(inventory, problems);
     checkCluster(inventory, problems);
+  }
+
+  private static @Nullable Violation version(Version version) {
+    Violation unsupported = KafkaSettings.unsupported(version);
+    return unsupported == null ? SettingRules.release(version) : unsupported;
   }
 
   private static @Nullable Violation rack(KafkaSettings settings) {

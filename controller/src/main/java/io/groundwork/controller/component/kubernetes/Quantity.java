@@ -1,31 +1,22 @@
 package io.groundwork.controller.component.kubernetes;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.groundwork.inventory.value.ByteSize;
 
 /** An amount of memory or disk space in the format of Kubernetes: 512Mi, 10Gi. */
 public record Quantity(String text, long bytes) {
-  private static final Pattern FORMAT =
-      Pattern.compile("(?<number>[1-9][0-9]{0,5})(?<unit>[MGT])i");
-
   /**
-   * Parses a quantity.
+   * Parses a size in any spelling of a {@link ByteSize}.
    *
    * @throws IllegalArgumentException if the text is not a quantity
    */
   public static Quantity parse(String text) {
-    Matcher parts = FORMAT.matcher(text);
-    if (!parts.matches()) {
-      throw new IllegalArgumentException(
-          "'" + text + "' is not a valid size, expected a number with Mi, Gi or Ti, such as 10Gi");
+    ByteSize written = ByteSize.parse(text, "size");
+    ByteSize size = written.unit() == 'k' ? written.in('m') : written;
+    if (size.number() == 0) {
+      throw new IllegalArgumentException("'" + text + "' is too small, the minimum is 1Mi");
     }
-    int shift =
-        switch (parts.group("unit")) {
-          case "M" -> 20;
-          case "G" -> 30;
-          default -> 40;
-        };
-    return new Quantity(text, Long.parseLong(parts.group("number")) << shift);
+    return new Quantity(
+        size.number() + "" + Character.toUpperCase(size.unit()) + "i", size.bytes());
   }
 
   @Override

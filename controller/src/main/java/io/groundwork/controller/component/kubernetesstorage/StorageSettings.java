@@ -33,6 +33,9 @@ public record StorageSettings(
           String storageClass,
       @Setting(doc = "Size of the volume for Kubernetes, such as 10Gi.", required = true)
           Quantity size,
-      @Setting(doc = "Absolute path of the directory; created if it is missing.", required = true)
+      @Setting(
+              doc = "Absolute path of the directory; created if it is missing.",
+              required = true,
+              directory = true)
           String path) {}
 }

@@ -12,7 +12,10 @@ public record NfsSettings(
 
   /** An exported directory. */
   public record ExportSetting(
-      @Setting(doc = "Absolute path of the directory; created if it is missing.", required = true)
+      @Setting(
+              doc = "Absolute path of the directory; created if it is missing.",
+              required = true,
+              directory = true)
           String path,
       @Setting(
               doc =

@@ -65,6 +65,7 @@ public final class NodeExporterComponent implements Component {
   @Override
   public void validate(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
+    settings.check(h -> SettingRules.release(of(h).version()), "version");
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
     settings.check(h -> PortConflict.check(inventory, h, NAME, of(h).port()), "port");
     settings.check(NodeExporterComponent::managedArgument, "arguments");

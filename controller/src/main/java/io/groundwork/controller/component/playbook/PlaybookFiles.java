@@ -5,15 +5,18 @@ import io.groundwork.controller.component.playbook.UserPlaybook.UserResource;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.Problem;
+import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.bind.Binder;
 import io.groundwork.inventory.bind.SettingTypes;
+import io.groundwork.inventory.bind.TemplateKeys;
+import io.groundwork.inventory.tree.InputLimit;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
+import io.groundwork.inventory.tree.YamlDocument;
 import io.groundwork.inventory.tree.YamlNode;
 import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlReader;
-import io.groundwork.inventory.tree.YamlReader.TextFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -100,13 +103,19 @@ final class PlaybookFiles {
 
   private ParsedPlaybook parse(Path file) {
     ProblemList problems = new ProblemList(file);
-    YamlNode root = YamlReader.read(text(file).text(), problems, TextFilter.NONE);
+    YamlNode root = root(file, problems);
     UserPlaybook content = null;
     if (root instanceof YamlMap map) {
       content =
           (UserPlaybook)
               new Binder(new SettingTypes(), problems)
                   .bind(UserPlaybook.class, map, map.location(), "playbook");
+    } else if (root instanceof YamlList list
+        && list.items().stream().anyMatch(PlaybookFiles::isOfAnsible)) {
+      problems.error(
+          SourceLocation.START,
+          "this is a playbook of Ansible",
+          "write its tasks as resources below plays:, as docs/playbooks.md describes");
     } else if (!problems.hasErrors()) {
       problems.error(SourceLocation.START, "expected plays", "start with plays: and a list");
     }
@@ -120,6 +129,28 @@ final class PlaybookFiles {
     return new ParsedPlaybook(plays, problems.all());
   }
 
+  /** Returns null if the file is empty, or if it cannot be read, which is reported. */
+  private static @Nullable YamlNode root(Path file, ProblemList problems) {
+    try {
+      String text = TextFile.read(file, InputLimit.BYTES.most()).text();
+      YamlDocument document = YamlReader.document(null, text, problems);
+      return document == null ? null : TemplateKeys.remove(document, List.of("plays"));
+    } catch (TextFile.UnknownEncoding e) {
+      problems.error(
+          SourceLocation.after(e.readable()),
+          "the playbook cannot be read: " + e.getMessage(),
+          "save the file as UTF-8");
+    } catch (IOException e) {
+      problems.fileError("the playbook cannot be read: " + e.getMessage(), null);
+    }
+    return null;
+  }
+
+  private static boolean isOfAnsible(YamlNode play) {
+    return play instanceof YamlMap map
+        && (map.entry("tasks") != null || map.entry("roles") != null);
+  }
+
   private static ParsedPlay play(Path file, YamlNode node, UserPlay content) {
     List<YamlNode> nodes = items(node, "resources");
     List<PlayEntry> entries = new ArrayList<>();
@@ -131,6 +162,6 @@ final class PlaybookFiles {
 
   private static List<YamlNode> items(@Nullable YamlNode node, String key) {
     YamlMap.Entry entry = node instanceof YamlMap map ? map.entry(key) : null;
-    return entry != null && entry.value() instanceof YamlList list ? list.items() : List.of();
+    return entry == null ? List.of() : entry.value().asItems();
   }
 }

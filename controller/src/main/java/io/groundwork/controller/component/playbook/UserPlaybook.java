@@ -51,7 +51,7 @@ record UserPlaybook(
 
   /** A directory. */
   record UserDirectory(
-      @Setting(doc = "Absolute path.", required = true) String path,
+      @Setting(doc = "Absolute path.", required = true, directory = true) String path,
       @Setting(doc = "Owner.", value = "root") String owner,
       @Setting(doc = "Group.", value = "root") String group,
       @Setting(doc = "Mode, in octal digits.", value = "0755") String mode) {}
@@ -90,7 +90,10 @@ record UserPlaybook(
 
   /** A tarball. */
   record UserArchive(
-      @Setting(doc = "Directory for its content, best with the version.", required = true)
+      @Setting(
+              doc = "Directory for its content, best with the version.",
+              required = true,
+              directory = true)
           String path,
       @Setting(doc = "A file in the playbook's folder, or an https: URL.", required = true)
           String source,

@@ -50,7 +50,7 @@ class NodeExporterComponentTest {
         "port; 2181; port 2181 is also ZooKeeper's client_port",
         "arguments; ['--web.listen-address=:1']; this argument is not supported",
         "arguments; [\"a\\nExecStartPre=/bin/x\"]; this argument is not supported",
-        "sha256; 12; sha256 is not a valid digest",
+        "version; v1.12; version 1.12 lacks its last number",
       })
   void invalidSettingsAreReported(String setting, String value, String message) {
     cluster.set("/components/node-exporter/" + setting, value);

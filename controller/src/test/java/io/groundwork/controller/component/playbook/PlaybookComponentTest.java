@@ -13,6 +13,7 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +50,31 @@ class PlaybookComponentTest {
 
   private String content(String path) {
     return cluster.file(path, "playbook", "node1").content();
+  }
+
+  @Test
+  void aPlaybookIsReadInTheSameFormsAsAnInventory() throws IOException {
+    Files.writeString(
+        folder.resolve("own.yaml"),
+        """
+        \uFEFFx-file: &file {content:\t"{{ host }}", mode: "0640"}\r
+        plays:\r
+          play: Own\r
+          resources:\r
+            - packages: cron\r
+            - file: {<<: *file, path: /etc/tool.conf}\r
+            - directory: {path: /srv/tool/}\r
+            - command: {run: /bin/true, creates: /srv/tool, timeout: 5m}\r
+        """,
+        StandardCharsets.UTF_16LE);
+    assertThat(problems()).isEmpty();
+    assertThat(content("/etc/tool.conf")).isEqualTo("node1");
+  }
+
+  @Test
+  void aPlaybookOfAnsibleIsNamed() throws IOException {
+    file("own.yaml", "- hosts: all\n  tasks:\n    - apt: {name: cron}\n");
+    assertThat(problems()).containsExactly("own.yaml:1:1: this is a playbook of Ansible");
   }
 
   @Test

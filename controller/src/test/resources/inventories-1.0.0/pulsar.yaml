@@ -1,0 +1,20 @@
+cluster: messages
+
+ssh:
+  user: deploy
+  key: ~/.ssh/id_ed25519
+
+components:
+  kubeadm:
+    version: 1.34.1
+    cluster: {}
+  pulsar:
+    directory: /data/pulsar
+    dedicated: true
+    manager: true
+
+hosts:
+  cp1: {address: 10.77.0.31, roles: [kubeadm], kubeadm: {node: control-plane}}
+  w1: {address: 10.77.0.32, roles: [kubeadm, pulsar]}
+  w2: {address: 10.77.0.33, roles: [kubeadm, pulsar]}
+  w3: {address: 10.77.0.34, roles: [kubeadm, pulsar]}

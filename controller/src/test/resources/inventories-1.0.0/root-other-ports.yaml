@@ -1,0 +1,33 @@
+cluster: rack7
+
+ssh:
+  user: root
+  key: ~/.ssh/rack7.pem
+  host_keys: accept-new
+  known_hosts: ~/.ssh/known_hosts.rack7
+
+components:
+  jdk:
+    archive: /srv/dist/jdk-17.tar.gz
+  kafka:
+    version: 4.4.0
+    archive: /srv/dist/kafka_2.13-4.4.0.tgz
+    heap: 4g
+    port: 19092
+    log_dirs: [/data/kafka/1, /data/kafka/2]
+  kafka-controller:
+    heap: 1g
+    port: 19093
+    data_dir: /data/kafka-controller
+
+hosts:
+  r7n1: {address: 172.20.7.1, roles: [kafka, kafka-controller], kafka: {id: 30}, kafka-controller: {id: 130}}
+  r7n2: {address: 172.20.7.2, roles: [kafka, kafka-controller], kafka: {id: 10}, kafka-controller: {id: 110}}
+  r7n3:
+    address: 172.20.7.3
+    roles: [kafka, kafka-controller]
+    ssh: {port: 2222}
+    kafka-controller: {id: 120}
+    kafka:
+      id: 20
+      log_dirs: [/data/kafka/1, /data/kafka/2, /data/kafka/3]

@@ -1,0 +1,60 @@
+package io.groundwork.inventory.bind;
+
+import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
+import io.groundwork.inventory.tree.ProblemList;
+import io.groundwork.inventory.tree.YamlNode.YamlScalar;
+import io.groundwork.inventory.value.DigestText;
+import io.groundwork.inventory.value.Version;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the usual spellings of settings that are texts: digests, directories, versions. */
+final class Spellings {
+  private static final Pattern CONTINUATION = Pattern.compile("\\s\\\\(\\s|\\z)");
+
+  private final ProblemList problems;
+
+  Spellings(ProblemList problems) {
+    this.problems = problems;
+  }
+
+  /** Returns the text in its one form; null if it is invalid, which is reported. */
+  @Nullable String read(SettingField field, YamlScalar node) {
+    String text = node.text();
+    return switch (field.form()) {
+      case SHA512 -> digest(node, field.key(), 128);
+      case SHA256 -> digest(node, field.key(), 64);
+      case DIRECTORY -> text.replaceAll("/{2,}", "/").replaceFirst("(?<=.)/\\z", "");
+      case VERSION -> Version.withoutPrefix(text);
+      case PROPERTIES -> property(node);
+      case SECONDS, PLAIN -> text;
+    };
+  }
+
+  private @Nullable String digest(YamlScalar node, String key, int digits) {
+    DigestText digest = DigestText.parse(node.text());
+    int found = digest == null ? 0 : digest.hex().length();
+    if (digest != null && found == digits) {
+      return digest.hex().equalsIgnoreCase(node.text()) ? node.text() : digest.hex();
+    }
+    String expected = "expected " + digits + " hexadecimal digits";
+    problems.error(
+        node.location(),
+        key + " is not a valid digest",
+        found == 64 || found == 128
+            ? "with " + found + " digits, it belongs under sha" + found * 4
+            : found == 0 ? expected : expected + ", found " + found);
+    return null;
+  }
+
+  private String property(YamlScalar node) {
+    if (node.text().indexOf('\\') >= 0 && CONTINUATION.matcher(node.text()).find()) {
+      problems.suspect(
+          List.of(node.location()),
+          "a backslash that continues a line of a properties file stays in this value",
+          "remove it: YAML continues without one");
+    }
+    return node.text();
+  }
+}
