@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * other replicas is never slowed down.
  */
 final class KafkaThrottles {
-  private static final List<String> RATES =
+  static final List<String> RATES =
       List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
   private static final String FROM = "leader.replication.throttled.replicas";
   private static final String TO = "follower.replication.throttled.replicas";

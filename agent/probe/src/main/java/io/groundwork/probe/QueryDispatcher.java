@@ -105,6 +105,13 @@ final class QueryDispatcher {
     if (query instanceof KafkaQuery.Quorum) {
       return controllers(((KafkaQuery.Quorum) query).controllers(), deadline).read();
     }
+    if (query instanceof KafkaQuery.StoredVoters) {
+      return MetadataLogVoters.read(((KafkaQuery.StoredVoters) query).directory());
+    }
+    if (query instanceof KafkaQuery.Reassignments) {
+      return RunningReassignments.read(
+          admins.ofBrokers(((KafkaQuery.Reassignments) query).brokers()), deadline);
+    }
     if (query instanceof KafkaQuery.AddVoter) {
       KafkaQuery.AddVoter addVoter = (KafkaQuery.AddVoter) query;
       return controllers(addVoter.controllers(), deadline).add(addVoter);

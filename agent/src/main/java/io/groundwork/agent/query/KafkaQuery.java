@@ -57,6 +57,31 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
   record Quorum(String controllers, int timeoutMillis) implements KafkaQuery {}
 
   /**
+   * Reads the voters from a controller's copy of the metadata, which works without a quorum.
+   * Answered with {@link Answer.Tree}: host:port by ID/LISTENER.
+   *
+   * @param directory the controller's data directory on this node
+   */
+  record StoredVoters(String directory, int timeoutMillis) implements KafkaQuery {}
+
+  /**
+   * Reads the reassignments in progress. Answered with {@link Answer.Tree}, which is empty if there
+   * are none.
+   *
+   * @param brokers host:port of the brokers, separated by commas
+   */
+  record Reassignments(String brokers, int timeoutMillis) implements KafkaQuery {
+    /** The number of moving partitions. */
+    public static final String COUNT = "count";
+
+    /** The first of them, separated by commas. */
+    public static final String EXAMPLES = "examples";
+
+    /** The lowest replication throttle of a broker in bytes per second; missing if none is set. */
+    public static final String THROTTLE = "throttle";
+  }
+
+  /**
    * Makes a running controller a voter, as soon as it has caught up. A voter with the same id and
    * another directory id is removed first: its disk was replaced. Answered with the proof as {@link
    * Answer.Text}; nothing changes if the controller is a voter already.

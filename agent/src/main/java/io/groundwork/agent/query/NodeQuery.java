@@ -25,6 +25,7 @@ public sealed interface NodeQuery
         NodeQuery.Classes,
         NodeQuery.DiskUsage,
         NodeQuery.SysctlOverrides,
+        NodeQuery.Uncopied,
         NodeQuery.UnitWork,
         NodeQuery.Clock,
         NodeQuery.ExitCode,
@@ -167,6 +168,17 @@ public sealed interface NodeQuery
     public Classes {
       classPath = List.copyOf(classPath);
       classes = List.copyOf(classes);
+    }
+  }
+
+  /**
+   * Finds the subdirectories of a directory that have no complete copy in other directories. A
+   * file's copy has its name and size, and is not older. Answered with {@link Answer.Tree}: the
+   * first file without a copy, by the name of its subdirectory; empty if the directory is missing.
+   */
+  record Uncopied(String from, List<String> to, int timeoutMillis) implements NodeQuery {
+    public Uncopied {
+      to = List.copyOf(to);
     }
   }
 

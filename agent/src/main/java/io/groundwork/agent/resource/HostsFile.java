@@ -5,6 +5,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,25 @@ import org.jspecify.annotations.Nullable;
  * @param entries names by address
  */
 public record HostsFile(Map<String, List<String>> entries) implements Resource {
-  private static final String PATH = "/etc/hosts";
+  /** The file that has the block. */
+  public static final String PATH = "/etc/hosts";
+
   private static final String RECORD = "hosts";
   private static final int MOST = 4 << 20;
+
+  /** Returns the addresses that the block in a text of /etc/hosts has, by name. */
+  public static Map<String, String> written(String text) {
+    Map<String, String> addresses = new HashMap<>();
+    text.lines()
+        .map(String::strip)
+        .dropWhile(line -> !line.equals(HostsText.BEGIN))
+        .skip(1)
+        .takeWhile(line -> !line.equals(HostsText.END))
+        .map(line -> List.of(line.split("\\s+", -1)))
+        .forEach(
+            words -> words.stream().skip(1).forEach(name -> addresses.put(name, words.get(0))));
+    return addresses;
+  }
 
   @Override
   public String id() {

@@ -184,6 +184,9 @@ public final class InstallCommand extends HostCommand {
    */
   private ClusterPlan preflightAndPlan(
       RunContext context, Preflight preflight, PlanContext planContext) {
+    if (!preflight.checkLive(planContext)) {
+      throw new RunAbortedException("preflight checks failed");
+    }
     ClusterPlan plan = new Planner(context).plan(planContext);
     if (savedPlan != null) {
       savedPlan.requireSame(context, plan);

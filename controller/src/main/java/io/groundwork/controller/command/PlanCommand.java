@@ -78,7 +78,7 @@ public final class PlanCommand extends HostCommand {
     }
     Preflight preflight = new Preflight(context);
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.READ);
-    if (!preflight.checkFacts(all)) {
+    if (!preflight.checkFacts(all) || !preflight.checkLive(all)) {
       throw new RunAbortedException("preflight checks failed");
     }
     preflight.reportVulnerabilities(all);

@@ -80,6 +80,9 @@ public final class QueryHandler implements AutoCloseable {
     if (query instanceof NodeQuery.SysctlOverrides) {
       return new SysctlFiles(new LiveView()).answer((NodeQuery.SysctlOverrides) query);
     }
+    if (query instanceof NodeQuery.Uncopied) {
+      return DirectoryCopies.answer((NodeQuery.Uncopied) query, new LiveView());
+    }
     if (query instanceof NodeQuery.UnitWork) {
       return new ServiceActivity(Path.of("/"), new SystemCommands())
           .of(((NodeQuery.UnitWork) query).unit());

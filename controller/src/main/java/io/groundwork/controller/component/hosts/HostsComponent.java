@@ -2,6 +2,7 @@ package io.groundwork.controller.component.hosts;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -32,6 +34,10 @@ import java.util.function.Function;
 @AutoService(Component.class)
 public final class HostsComponent implements Component {
   private static final String NAME = "hosts";
+
+  /** All lines of the file, which may be too long for plain evidence. */
+  private static final String LINES = HostsFile.PATH + "#";
+
   private static final Set<String> FIXED_CHECKS = Set.of("own-name", "peer-names");
 
   @Override
@@ -45,15 +51,16 @@ public final class HostsComponent implements Component {
    */
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    return IpAddresses.isLiteral(host.address())
-        ? new HostRequirements().fixes(FIXED_CHECKS)
-        : new HostRequirements();
+    HostRequirements requirements =
+        new HostRequirements().evidence(List.of(LINES)).evidence(RemovedRoles.evidence());
+    return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
   }
 
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     HostIdentityCheck.check(planContext, findings);
     DiskSpaceCheck.check(planContext, findings);
+    RemovedRoles.check(planContext, findings);
   }
 
   @Override
@@ -69,23 +76,47 @@ public final class HostsComponent implements Component {
   }
 
   /**
-   * Returns the names by address, sorted by host name, without hosts that have no IP address in the
-   * inventory.
+   * Returns the names by address, sorted by host name, without hosts whose IP address is unknown.
    */
   private static Map<String, List<String>> names(
       PlanContext planContext, Host self, String hostname) {
     Map<String, List<String>> names = new LinkedHashMap<>();
+    FileFact file = planContext.facts(self).files().get(LINES);
+    Map<String, String> written = HostsFile.written(file == null ? "" : file.content());
     planContext.inventory().hosts().values().stream()
         .sorted(Comparator.comparing(Host::name))
-        .filter(h -> IpAddresses.isLiteral(h.address()))
-        .forEach(h -> names.computeIfAbsent(h.address(), a -> new ArrayList<>()).add(h.name()));
-    List<String> own = names.get(self.address());
+        .forEach(
+            h ->
+                address(planContext, h, written)
+                    .ifPresent(
+                        at -> names.computeIfAbsent(at, a -> new ArrayList<>()).add(h.name())));
+    List<String> own = address(planContext, self, written).map(names::get).orElse(null);
     if (own != null
         && isAlias(hostname)
         && !planContext.inventory().hosts().containsKey(hostname)) {
       own.add(hostname);
     }
     return names;
+  }
+
+  /**
+   * Returns the IP address of a host. If the inventory has a name in its place, a line that was
+   * written earlier stays while the machine has that address: running services may resolve names
+   * through it.
+   */
+  private static Optional<String> address(
+      PlanContext planContext, Host host, Map<String, String> written) {
+    if (IpAddresses.isLiteral(host.address())) {
+      return Optional.of(host.address());
+    }
+    Facts facts = planContext.facts().get(host.name());
+    return Optional.ofNullable(written.get(host.name()))
+        .filter(IpAddresses::isLiteral)
+        .filter(
+            at ->
+                facts == null
+                    || facts.addresses().stream()
+                        .anyMatch(own -> IpAddresses.isSameAddress(own, at)));
   }
 
   private static boolean isAlias(String hostname) {

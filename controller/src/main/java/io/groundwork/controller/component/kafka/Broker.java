@@ -101,4 +101,9 @@ public record Broker(
   List<String> registrations() {
     return addresses().stream().map(address -> listeners.brokerName() + "://" + address).toList();
   }
+
+  /** Returns how its log directories have changed since its last start. */
+  LogDirectoryChange logDirectories() {
+    return LogDirectoryChange.of(host, process.facts());
+  }
 }

@@ -12,13 +12,14 @@ import io.groundwork.controller.report.Event.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * Passes when a broker has the partitions that the cluster assigns to it. Checked right before its
- * start if a log directory had no meta.properties when facts were gathered.
+ * start if a log directory had no meta.properties when facts were gathered, or if the inventory has
+ * dropped one.
  *
  * <p>Kafka does not check this: it starts, and creates every missing partition empty. If such a
  * broker is the only one in sync, the others follow it and truncate their replicas; if all were
@@ -31,7 +32,6 @@ import java.util.stream.Collectors;
  * may a broker that got an additional log directory.
  */
 record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) implements KafkaGate {
-  private static final int SHOWN = 3;
 
   @Override
   public String name() {
@@ -45,11 +45,17 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
 
   /**
    * Short, because ZooKeeper already serves, and a missing disk does not appear by waiting. Without
-   * ZooKeeper, another broker has to start first.
+   * ZooKeeper, another broker has to start first. A serving broker waits for others that copy.
    */
   @Override
   public Duration timeout() {
-    return Duration.ofSeconds(brokers.isKraft() ? 180 : 30);
+    return serves ? Duration.ofMinutes(10) : Duration.ofSeconds(brokers.isKraft() ? 180 : 30);
+  }
+
+  /** The reason names the partitions that others still copy, so it changes with progress. */
+  @Override
+  public boolean extendsOnProgress() {
+    return serves;
   }
 
   /** Empty, because no running service explains missing data. */
@@ -70,32 +76,45 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
             return new Verdict.Pass("the cluster expects no partition on broker " + broker.id());
           }
           try {
-            Optional<Finding> refused = refused(counted, state, nodeQueries);
-            return refused.isPresent()
-                ? RollingRestartPolicy.verdict(refused.get())
-                : new Verdict.Pass("partitions found in its log directories: " + counted.size());
+            Missing missing = missing(counted, nodeQueries);
+            if (missing.partitions().isEmpty()) {
+              return new Verdict.Pass("partitions found in its log directories: " + counted.size());
+            }
+            return serves && missing.partitions().stream().allMatch(p -> isBeingCopied(p, state))
+                ? new Verdict.NotYet(
+                    "other brokers still copy " + LogDirectoryChange.some(missing.partitions()))
+                : RollingRestartPolicy.verdict(refusal(missing, state));
           } catch (UnknownException e) {
             return e.verdict();
           }
         });
   }
 
-  /** Returns the reasons against a start now; also empty if they cannot be determined. */
+  /**
+   * Returns the reasons against a start now. If they cannot be determined, there are none, unless a
+   * directory was dropped.
+   */
   List<Finding> refused(NodeQueries nodeQueries) {
     List<Finding> refused = new ArrayList<>();
-    Verdict unused =
+    Verdict asked =
         PartitionAssignments.evaluate(
             brokers,
             own(),
             nodeQueries,
             state -> {
               try {
-                refused(counted(state), state, nodeQueries).ifPresent(refused::add);
+                Missing missing = missing(counted(state), nodeQueries);
+                if (!missing.partitions().isEmpty()) {
+                  refused.add(refusal(missing, state));
+                }
               } catch (UnknownException e) {
                 return e.verdict();
               }
               return new Verdict.Pass("");
             });
+    if (!(asked instanceof Verdict.Pass)) {
+      broker.logDirectories().droppedUnasked(nodeQueries).ifPresent(refused::add);
+    }
     return refused;
   }
 
@@ -110,7 +129,7 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
   private List<PartitionReplicas> counted(AssignedPartitions state) {
     return state.partitions().stream()
         .filter(p -> !p.inSync().isEmpty())
-        .filter(p -> !serves || onlyHere(p))
+        .filter(p -> !serves || !isOnServingBroker(p.inSync(), state))
         .toList();
   }
 
@@ -118,17 +137,40 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
     return partition.inSync().stream().allMatch(id -> id == broker.id());
   }
 
-  private Optional<Finding> refused(
-      List<PartitionReplicas> counted, AssignedPartitions state, NodeQueries nodeQueries)
+  private boolean isOnServingBroker(List<Integer> ids, AssignedPartitions state) {
+    return ids.stream().anyMatch(id -> id != broker.id() && state.registeredBrokers().contains(id));
+  }
+
+  private boolean isBeingCopied(PartitionReplicas partition, AssignedPartitions state) {
+    return partition.inSync().contains(broker.id())
+        && isOnServingBroker(partition.replicas(), state);
+  }
+
+  /**
+   * Partitions that the broker must not start without.
+   *
+   * @param bare its log directories without meta.properties
+   */
+  private record Missing(List<PartitionReplicas> partitions, List<String> bare) {}
+
+  /** A dropped directory may take replicas with it that the cluster no longer counts on. */
+  private Missing missing(List<PartitionReplicas> counted, NodeQueries nodeQueries)
       throws UnknownException {
     if (counted.isEmpty()) {
-      return Optional.empty();
+      return new Missing(List.of(), List.of());
     }
     PartitionDirectories there = PartitionDirectories.query(broker.host(), nodeQueries);
-    List<PartitionReplicas> missing = counted.stream().filter(p -> !there.holds(p)).toList();
-    return there.unmarked().isEmpty() || missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(refusal(there.unmarked(), missing, state));
+    LogDirectoryChange change = broker.logDirectories();
+    // Only a directory that the broker has not run with can hold an outdated copy.
+    Set<String> left = change.added().isEmpty() ? Set.of() : change.leftBehind(serves, nodeQueries);
+    boolean isBare = !there.unmarked().isEmpty();
+    return new Missing(
+        counted.stream()
+            .filter(p -> !there.holds(p) || left.contains(p.toString()))
+            .filter(
+                p -> isBare || (!change.dropped().isEmpty() && p.inSync().contains(broker.id())))
+            .toList(),
+        there.unmarked());
   }
 
   /** Describes a broker without data that has run, while no other broker can answer. */
@@ -151,22 +193,31 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
             + ", then groundwork install.");
   }
 
-  private Finding refusal(
-      List<String> bare, List<PartitionReplicas> missing, AssignedPartitions state) {
-    String some =
-        missing.stream()
-            .limit(SHOWN)
-            .map(PartitionReplicas::toString)
-            .collect(Collectors.joining(", "));
+  private Finding refusal(Missing lack, AssignedPartitions state) {
+    List<PartitionReplicas> missing = lack.partitions();
+    List<String> dropped = broker.logDirectories().dropped();
+    if (!dropped.isEmpty() && (serves || lack.bare().isEmpty())) {
+      return RollingRestartPolicy.missingData(
+          broker.name(),
+          "kafka.log_dirs no longer has "
+              + String.join(", ", dropped)
+              + ", and the other directories lack the data of "
+              + LogDirectoryChange.some(missing),
+          why(missing),
+          "Put the directory back. To do without it, first give these partitions a replica on another broker (kafka-reassign-partitions.sh), or delete their topics. "
+              + LogDirectoryChange.BY_HAND
+              + " If the disk is lost: systemctl stop kafka there, then groundwork rebuild --host "
+              + broker.name()
+              + ".");
+    }
     return RollingRestartPolicy.missingData(
         broker.name(),
         "no meta.properties in "
-            + String.join(", ", bare)
+            + String.join(", ", lack.bare())
             + ", and the log directories lack partitions of broker "
             + broker.id()
             + ": "
-            + some
-            + (missing.size() > SHOWN ? " ... (" + missing.size() + ")" : ""),
+            + LogDirectoryChange.some(missing),
         why(missing),
         "If a disk is not mounted, mount it. If the data is in another place, correct"
             + " kafka.log_dirs. Then run the command again. If the data is lost, run "
@@ -182,8 +233,7 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
     missing.stream().filter(this::onlyHere).forEach(p -> topics.add(p.topic()));
     if (!topics.isEmpty()) {
       return "no other broker has all data of "
-          + topics.stream().limit(SHOWN).collect(Collectors.joining(", "))
-          + (topics.size() > SHOWN ? " ... (" + topics.size() + " topics)" : "")
+          + LogDirectoryChange.some(topics)
           + ": this broker would start with empty partitions, and the other replicas would be"
           + " truncated to match";
     }

@@ -94,7 +94,12 @@ record BrokersCanStop(Brokers brokers, Set<Integer> stopping) implements KafkaGa
     if (behind > 0) {
       String why = "partitions not in full ISR: " + behind + " (" + state.examples(late) + ")";
       return new OfflineDirectories(brokers)
-          .explain(why, state, late, stopping::contains, nodeQueries);
+          .explain(
+              why + RunningReassignment.remark(brokers, nodeQueries),
+              state,
+              late,
+              stopping::contains,
+              nodeQueries);
     }
     String silent = silent(state, nodeQueries);
     return silent.isEmpty() ? evaluate(state, minInsyncReplicas) : new Verdict.NotYet(silent);

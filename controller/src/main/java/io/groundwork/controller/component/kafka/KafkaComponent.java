@@ -11,6 +11,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -79,6 +80,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .evidence(List.of("/opt/kafka", UnitDropIns.place(Broker.UNIT)))
             .evidence(settings.logDirs())
             .evidence(BrokerId.paths(host))
+            .evidence(LogDirectoryChange.evidence(settings))
             .evidence(RunningBroker.evidence())
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
             .evidence(RunningProcess.evidence(Broker.UNIT, BrokerService.PROPERTIES));
@@ -102,6 +104,18 @@ public final class KafkaComponent implements ClusteredComponent {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     KafkaPreflight.check(planContext, findings);
+    Brokers.of(planContext)
+        .ifPresent(brokers -> new BrokerEdits(planContext, brokers, findings).check());
+  }
+
+  @Override
+  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    Brokers.of(planContext)
+        .ifPresent(
+            brokers -> {
+              new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
+              UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
+            });
   }
 
   @Override

@@ -159,7 +159,8 @@ record KafkaMemberRecovery(Host host, Brokers others) implements MemberRecovery 
 
   @Override
   public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
-    List<String> gone = PartitionDirectories.unmarked(host, facts);
+    List<String> gone = new ArrayList<>(PartitionDirectories.unmarked(host, facts));
+    gone.addAll(LogDirectoryChange.of(host, facts).dropped());
     if (gone.isEmpty()) {
       return List.of();
     }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Restarts brokers one rack after the other, in the order of their ids. With ZooKeeper, one of them
@@ -77,13 +78,22 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   @Override
   public List<Finding> membersWithoutData(
       List<String> starting, List<String> restarting, NodeQueries nodeQueries) {
+    List<Finding> findings = new ArrayList<>();
+    List<String> present = starting.stream().filter(host -> !awaits(host)).toList();
+    List<LogDirectoryChange> changes =
+        Stream.concat(present.stream(), restarting.stream())
+            .map(host -> brokers.brokerOn(host).logDirectories())
+            .toList();
+    changes.forEach(change -> change.duplicates(nodeQueries).ifPresent(findings::add));
     if (!brokers.isServing(planContext)) {
-      return brokers.isKraft() ? allDataGone(starting) : List.of();
+      changes.forEach(change -> change.droppedUnasked(nodeQueries).ifPresent(findings::add));
+      return findings.isEmpty() && brokers.isKraft() ? allDataGone(starting) : findings;
     }
     List<BrokerDataPresent> gates = new ArrayList<>();
-    starting.stream().filter(host -> !awaits(host)).forEach(h -> gates.addAll(data(h, false)));
+    present.forEach(host -> gates.addAll(data(host, false)));
     restarting.forEach(host -> gates.addAll(data(host, true)));
-    return gates.stream().flatMap(gate -> gate.refused(nodeQueries).stream()).toList();
+    gates.forEach(gate -> findings.addAll(gate.refused(nodeQueries)));
+    return findings;
   }
 
   /**
@@ -95,7 +105,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
         brokers.all().stream()
             .anyMatch(
                 broker ->
-                    !isBare(broker)
+                    !broker.logDirectories().lacksData()
                         || awaits(broker.name())
                         || brokers.unreachable().contains(broker.id()));
     return mayOneAnswer
@@ -114,12 +124,16 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   }
 
   /**
-   * Returns the gate for a broker with an empty log directory. A first installation needs none,
-   * because the cluster has no data yet.
+   * Returns the gate for a broker with an empty or a dropped log directory. A first installation
+   * needs none, because the cluster has no data yet. If no broker can answer, dropped directories
+   * have been checked on the host.
    */
   private List<BrokerDataPresent> data(String host, boolean serves) {
     Broker broker = brokers.brokerOn(host);
-    return isBare(broker) && !brokers.isNew(planContext)
+    LogDirectoryChange change = broker.logDirectories();
+    boolean canAsk = !brokers.isKraft() || brokers.isServing(planContext);
+    return (change.lacksData() || (canAsk && !change.dropped().isEmpty()))
+            && !brokers.isNew(planContext)
         ? List.of(new BrokerDataPresent(brokers, broker, serves))
         : List.of();
   }
@@ -136,6 +150,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   public List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
     List<Finding> risks = new ArrayList<>(FeatureDowngrade.find(planContext, nodeQueries));
     risks.addAll(UnprotectedTopics.of(brokers, hosts, nodeQueries));
+    RunningReassignment.warning(brokers, nodeQueries).ifPresent(risks::add);
     return risks;
   }
 

@@ -40,6 +40,7 @@ final class KafkaValidation {
     settings.check(KafkaValidation::clash, "port");
     settings.check(h -> ListenerValidation.check(inventory, h), "listeners");
     settings.check(h -> directories(of(h).logDirs()), "log_dirs");
+    settings.check(KafkaValidation::zookeeperInside, "log_dirs");
     settings.check(h -> chroot(of(h)), "chroot");
     settings.check(h -> metadata(of(h)), "metadata");
     settings.check(h -> features(of(h)), "features");
@@ -147,12 +148,29 @@ final class KafkaValidation {
       return new Violation("log_dirs has a duplicate path", "list each path once");
     }
     for (String path : paths) {
+      if (paths.stream().anyMatch(other -> path.startsWith(other + "/"))) {
+        return new Violation(
+            path + " is inside another log directory",
+            "set directories beside each other: a broker takes every directory in its own for a partition");
+      }
       Violation violation = SettingRules.directory(path);
       if (violation != null) {
         return violation;
       }
     }
     return null;
+  }
+
+  private static @Nullable Violation zookeeperInside(Host host) {
+    if (!host.has(ZooKeeper.NAME)) {
+      return null;
+    }
+    String data = ZooKeeper.settings(host).dataDir();
+    return of(host).logDirs().stream().anyMatch(path -> (data + "/").startsWith(path + "/"))
+        ? new Violation(
+            "ZooKeeper's data_dir " + data + " is inside a log directory",
+            "set directories beside each other: a broker takes every directory in its own for a partition")
+        : null;
   }
 
   private static @Nullable Violation topics(List<String> names) {

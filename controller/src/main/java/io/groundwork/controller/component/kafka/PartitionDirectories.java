@@ -36,7 +36,12 @@ record PartitionDirectories(List<String> unmarked, Set<String> names) {
    * @throws UnknownException if the host does not answer
    */
   static PartitionDirectories query(Host host, NodeQueries nodeQueries) throws UnknownException {
-    List<String> directories = Broker.settings(host).logDirs();
+    return query(host, Broker.settings(host).logDirs(), nodeQueries);
+  }
+
+  /** Reads the same for other directories of the host. */
+  static PartitionDirectories query(Host host, List<String> directories, NodeQueries nodeQueries)
+      throws UnknownException {
     Answer answer = nodeQueries.ask(host.name(), new NodeQuery.Names(directories, MILLIS));
     if (!(answer instanceof Answer.Tree tree)) {
       throw new UnknownException(

@@ -58,7 +58,12 @@ record PartitionsInSync(Brokers brokers, BrokerSet gone) implements KafkaGate {
     String which = partitionStatus.examples(late) + offline(partitionStatus);
     String why = behind + " of " + all + " partitions not in full ISR: " + which;
     return new OfflineDirectories(brokers)
-        .explain(why, partitionStatus, late, gone::contains, nodeQueries);
+        .explain(
+            why + RunningReassignment.remark(brokers, nodeQueries),
+            partitionStatus,
+            late,
+            gone::contains,
+            nodeQueries);
   }
 
   private static String proof(PartitionStatus partitionStatus) {

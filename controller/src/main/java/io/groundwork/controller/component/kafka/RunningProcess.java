@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param facts of its machine
  */
 public record RunningProcess(String unit, StartedProperties properties, Facts facts) {
-  static final String METADATA_DIR = "metadata.log.dir";
+  /** The property that puts the metadata into a directory of their own. */
+  public static final String METADATA_DIR = "metadata.log.dir";
+
+  /** The directory with a process's copy of the metadata, in a cluster without ZooKeeper. */
+  public static final String METADATA_LOG = "__cluster_metadata-0";
 
   /** The beginnings of the lines that are read. None of them holds a secret. */
   private static final List<String> LINES =
@@ -28,6 +32,8 @@ public record RunningProcess(String unit, StartedProperties properties, Facts fa
           "node.id=",
           "broker.id=",
           "zookeeper.connect=",
+          "log.retention.",
+          "log.cleanup.policy",
           Controllers.BOOTSTRAP,
           TopicDefaults.FACTOR,
           MinInsyncReplicas.SETTING);
@@ -73,6 +79,11 @@ public record RunningProcess(String unit, StartedProperties properties, Facts fa
     return started != null && !started.equals(wanted) && isListening() && started.isOn(facts)
         ? List.of(wanted, started)
         : List.of(wanted);
+  }
+
+  /** Checks whether its machine no longer has the address at which other members reach it. */
+  boolean hasLostAddress() {
+    return listeners().values().stream().limit(1).anyMatch(address -> !address.isOn(facts));
   }
 
   /** Returns its id; null if it was never started. */

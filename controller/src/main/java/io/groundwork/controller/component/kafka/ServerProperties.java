@@ -92,7 +92,7 @@ public record ServerProperties(
    */
   static Map<String, String> kraftLines(Brokers brokers, Broker broker, String controllers) {
     Map<String, String> lines = lines(brokers, broker, broker.settings().version());
-    lines.put("log.dirs", String.join(",", broker.settings().logDirs()));
+    lines.put("log.dirs", String.join(",", broker.logDirectories().inKafkasOrder()));
     lines.put(Controllers.BOOTSTRAP, controllers);
     lines.put("controller.listener.names", broker.listeners().controllerName());
     lines.putIfAbsent(PROTOCOLS, "PLAINTEXT:PLAINTEXT");

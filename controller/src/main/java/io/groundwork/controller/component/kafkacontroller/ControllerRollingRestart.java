@@ -46,7 +46,10 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
 
   @Override
   public List<Gate> stopGates(String host) {
-    boolean keepsData = StorageFormat.isFormatted(planContext, controllers.controllerOn(host));
+    Controller controller = controllers.controllerOn(host);
+    boolean keepsData =
+        StorageFormat.isFormatted(planContext, controller)
+            && !new ControllerDataMove(controller).isPending();
     return List.of(new ControllersCanStop(controllers, Set.of(host), keepsData));
   }
 
@@ -94,6 +97,17 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
           .map(controllers::controllerOn)
           .filter(controller -> isEmpty(controller, format))
           .forEach(controller -> findings.add(dataElsewhere(controller)));
+    }
+    for (Controller controller : controllers.reachable()) {
+      ControllerDataMove move = new ControllerDataMove(controller);
+      if (isEmpty(controller, format) || awaitsDisk(controller)) {
+        continue;
+      }
+      if (starting.contains(controller.name())) {
+        move.beforeStart(nodeQueries).ifPresent(findings::add);
+      } else if (restarting.contains(controller.name())) {
+        move.beforeRestart(controllers.all().size()).ifPresent(findings::add);
+      }
     }
     return findings;
   }

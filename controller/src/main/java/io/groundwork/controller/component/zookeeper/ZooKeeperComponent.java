@@ -97,6 +97,7 @@ public final class ZooKeeperComponent implements ClusteredComponent {
             ensemble -> {
               MembershipChange.of(planContext, ensemble).check(findings);
               EncryptionChange.of(planContext, ensemble).check(findings);
+              new MemberAddressChange(planContext, ensemble).check(findings);
             });
   }
 

@@ -15,13 +15,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts members that do not serve first, then followers, the leader last. So there is only one
- * election, after every other member has restarted.
+ * election, after every other member has restarted. A member with a new address comes before all.
  */
 record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     implements RollingRestartPolicy {
@@ -31,7 +32,9 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     Ensemble ensemble = votingViews.ensemble();
     Map<String, Integer> ranks = new HashMap<>();
     for (String host : hosts) {
-      ranks.put(host, rank(SrvrReply.of(ensemble.memberOn(host), nodeQueries).mode()));
+      Member member = ensemble.memberOn(host);
+      boolean isMoved = new MemberAddressChange(planContext, ensemble).isMoved(member);
+      ranks.put(host, isMoved ? -1 : rank(SrvrReply.of(member, nodeQueries).mode()));
     }
     return hosts.stream()
         .sorted(
@@ -89,14 +92,19 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       Member member = votingViews.ensemble().memberOn(host);
       Finding refused = gone().of(member, data(member));
       // The run may mount a disk that contains the data.
-      if (refused != null && !MemberData.awaits(member.host(), planContext.facts(member.host()))) {
-        all.add(refused);
+      if (!MemberData.awaits(member.host(), planContext.facts(member.host()))) {
+        Optional.ofNullable(refused)
+            .or(() -> move(member).beforeStart(nodeQueries))
+            .ifPresent(all::add);
       }
     }
     for (String host : restarting) {
-      if (data(votingViews.ensemble().memberOn(host)).isBare()
-          && VotingViews.hasNoSpareMember(votingViews.fewest(List.of(host)))) {
+      Member member = votingViews.ensemble().memberOn(host);
+      boolean canCopy = !VotingViews.hasNoSpareMember(votingViews.fewest(List.of(host)));
+      if (data(member).isBare() && !canCopy) {
         all.add(elsewhere(host));
+      } else {
+        move(member).beforeRestart(canCopy, nodeQueries).ifPresent(all::add);
       }
     }
     return all;
@@ -114,6 +122,10 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
         "an ensemble of one or two members has no majority without it: its data would be lost",
         "Restore zookeeper.data_dir and dataLogDir. Or stop the member, copy the data to the new"
             + " directory by hand, and start it with groundwork install.");
+  }
+
+  private MemberDataMove move(Member member) {
+    return new MemberDataMove(member, RunningMember.of(planContext.facts(member.host())));
   }
 
   private MemberDataMissing gone() {

@@ -1,0 +1,49 @@
+package io.groundwork.controller.component.hosts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.inventory.Host;
+import java.util.List;
+
+/**
+ * Names members that Groundwork has started and that still run, although their host no longer has
+ * the role. Install never stops them. Whether their cluster still needs them is checked by its own
+ * component, if the inventory has it.
+ */
+final class RemovedRoles {
+  private static final List<String> ROLES = List.of("kafka", "kafka-controller", "zookeeper");
+
+  private RemovedRoles() {}
+
+  /** Returns the paths on every host whose state is needed. */
+  static List<String> evidence() {
+    return ROLES.stream().map(role -> ServiceStartRecord.path(unit(role))).toList();
+  }
+
+  static void check(PlanContext planContext, Findings findings) {
+    for (Host host : planContext.inventory().hosts().values()) {
+      Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
+      for (String role : ROLES) {
+        boolean runs = facts.listeners().stream().anyMatch(each -> each.unit().equals(unit(role)));
+        if (runs
+            && !host.has(role)
+            && facts.files().containsKey(ServiceStartRecord.path(unit(role)))) {
+          new HostCheck(findings, host.name(), "removed-role")
+              .warning(
+                  unit(role) + " runs, but the host does not have the role " + role,
+                  "Groundwork neither stops it nor looks after it, and its data stays",
+                  "Put the role back. To take the service away, then run groundwork remove --host "
+                      + host.name()
+                      + ", or groundwork reset for a whole cluster.");
+        }
+      }
+    }
+  }
+
+  private static String unit(String role) {
+    return role + ".service";
+  }
+}
