@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.preflight.NodeConditions;
 import io.groundwork.controller.preflight.NodeConditions.ConnectionAttempt;
@@ -77,7 +78,11 @@ public final class GatherConditions {
         places.addAll(component.requirements(planContext.inventory(), host).dataDirectories());
       }
     }
-    List<String> names = List.copyOf(planContext.inventory().hosts().keySet());
+    List<String> names =
+        planContext.inventory().hosts().values().stream()
+            .map(each -> IpAddresses.isLiteral(each.address()) ? each.name() : each.address())
+            .distinct()
+            .toList();
     Session session = context.sessionPool().session(host.name());
     ConditionRequest conditionRequest =
         new ConditionRequest(host.address(), names, places, measuresDisks);

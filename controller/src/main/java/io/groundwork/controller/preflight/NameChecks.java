@@ -56,7 +56,7 @@ final class NameChecks {
 
   /**
    * Checks the names of the other hosts. Install adds those with an IP address in the inventory to
-   * /etc/hosts; the others must already resolve.
+   * /etc/hosts. Of the others, the name that is their address must already resolve.
    */
   private static void peers(
       PlanContext planContext, Host self, Condition condition, Findings findings) {
@@ -64,6 +64,9 @@ final class NameChecks {
     List<String> unknown = new ArrayList<>();
     List<String> lost = new ArrayList<>();
     for (Lookup name : condition.names()) {
+      if (name.name().equals(self.address())) {
+        ownAddress(planContext.facts(self), self, name, findings);
+      }
       if (name.name().equals(condition.ownLookup().name())) {
         continue; // the machine's own name has a separate finding
       }
@@ -97,6 +100,19 @@ final class NameChecks {
               + "; install adds them to /etc/hosts");
     } else {
       check.pass("all names resolve to the addresses in the inventory");
+    }
+  }
+
+  /** Java services listen on the host's address, so a name must lead to the machine itself. */
+  private static void ownAddress(Facts facts, Host self, Lookup name, Findings findings) {
+    boolean isElsewhere =
+        name.addresses().stream().noneMatch(a -> isHere(facts, a) || isLoopback(a));
+    if (self.has("jdk") && !name.addresses().isEmpty() && isElsewhere) {
+      new HostCheck(findings, self.name(), "address-here")
+          .error(
+              said(name) + ", but this machine has " + String.join(", ", facts.addresses()),
+              "services listen on this address, and other hosts connect to it",
+              "Correct hosts." + self.name() + ".address, or the name in DNS.");
     }
   }
 

@@ -99,6 +99,20 @@ class PreflightChecksTest {
   }
 
   @Test
+  void aNameThatIsAnAddressMustLeadToItsMachine() {
+    cluster.set("/hosts/node2/address", "k2.lab.test").facts("node2").addresses("10.77.0.12");
+    conditions.values().forEach(each -> each.otherNames(found("k2.lab.test", "10.77.0.12")));
+    assertThat(findings()).isEmpty();
+
+    conditions.get("node1").otherNames(found("k2.lab.test"));
+    conditions.get("node2").otherNames(found("k2.lab.test", "10.77.0.99"));
+    assertThat(findings())
+        .containsExactly(
+            "E node1 peer-addresses: k2.lab.test does not resolve",
+            "E node2 address-here: k2.lab.test resolves to 10.77.0.99, but this machine has 10.77.0.12");
+  }
+
+  @Test
   void aWrongAddressOfAPeerIsReportedAndAnUnknownNameIsNot() {
     conditions.get("node1").otherNames(found("node2", "127.0.0.1"), found("node3"));
     assertThat(findings())
