@@ -2,12 +2,15 @@ package io.groundwork.controller.component.kuberneteskafka;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
@@ -76,6 +79,17 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload {
 
   private static KubernetesKafkaSettings settings(Inventory inventory) {
     return KubernetesKafka.settings(inventory.with(NAME).get(0));
+  }
+
+  @Override
+  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+    KubernetesKafka.service(planContext.inventory())
+        .ifPresent(
+            service -> {
+              objects.checkNamespace(NAME, service, findings);
+              ChrootChange.find(objects, service).ifPresent(findings::add);
+            });
   }
 
   @Override

@@ -2,9 +2,12 @@ package io.groundwork.controller.component.kuberneteszookeeper;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
@@ -38,6 +41,15 @@ public final class KubernetesZooKeeperComponent implements KubernetesWorkload {
     return KubernetesZooKeeper.service(inventory)
         .map(service -> List.of(new ManifestFile(NAME + ".yaml", service.manifest())))
         .orElse(List.of());
+  }
+
+  @Override
+  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    KubernetesZooKeeper.service(planContext.inventory())
+        .ifPresent(
+            service ->
+                new ClusterObjects(planContext, nodeQueries)
+                    .checkNamespace(NAME, service, findings));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.Exports;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
@@ -43,7 +44,7 @@ public final class NfsComponent implements Component {
             NfsHosts.serves(host)
                 ? List.of(NfsHosts.SERVER, NfsHosts.MOUNT)
                 : List.of(NfsHosts.MOUNT))
-        .evidence(List.of("/etc/exports", Exports.PATH))
+        .evidence(List.of("/etc/exports", Exports.PATH, WithdrawnExports.LINES))
         .evidence(NfsHosts.exports(host).stream().map(ExportSetting::path).toList());
   }
 
@@ -66,6 +67,12 @@ public final class NfsComponent implements Component {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     new NfsPreflight(planContext, findings).check();
+    WithdrawnExports.warn(planContext, findings);
+  }
+
+  @Override
+  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    WithdrawnExports.checkVolumes(planContext, nodeQueries, findings);
   }
 
   @Override

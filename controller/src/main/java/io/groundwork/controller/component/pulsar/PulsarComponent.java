@@ -7,11 +7,14 @@ import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.PulsarTokens;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
@@ -69,6 +72,14 @@ public final class PulsarComponent implements KubernetesWorkload {
     return List.of(
         new ManifestFile("pulsar.yaml", new PulsarVolumes(settings, placement.hosts()).manifest()),
         new ManifestFile(VALUES, PulsarValues.of(settings, placement).text()));
+  }
+
+  @Override
+  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    List<Host> hosts = PodPlacement.of(planContext.inventory(), NAME).hosts();
+    new PulsarVolumes(settings(hosts.get(0)), hosts)
+        .findEdit(new ClusterObjects(planContext, nodeQueries).claimedVolumes())
+        .ifPresent(findings::add);
   }
 
   @Override

@@ -2,14 +2,17 @@ package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.Quantity;
 import io.groundwork.controller.component.kubernetes.StaticVolumes;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The volumes of Pulsar: directories on its hosts.
@@ -77,5 +80,30 @@ record PulsarVolumes(PulsarSettings settings, List<Host> hosts) {
         """
             .formatted(settings.namespace())
         + new StaticVolumes("Volumes of Pulsar", volumes).manifest();
+  }
+
+  /** Refuses another namespace or directory than that of the volumes in use. */
+  Optional<Finding> findEdit(List<ClusterObjects.ClaimedVolume> claimed) {
+    for (ClusterObjects.ClaimedVolume volume : claimed) {
+      if (!volume.storageClass().equals(PulsarValues.STORAGE_CLASS)
+          || !volume.claim().contains(PulsarValues.RELEASE + "-")) {
+        continue;
+      }
+      if (!volume.namespace().equals(settings.namespace())) {
+        return Optional.of(
+            ClusterObjects.otherNamespace("pulsar", volume.namespace(), settings.namespace()));
+      }
+      if (!volume.path().startsWith(settings.directory() + "/")) {
+        return Optional.of(
+            ClusterObjects.refusal(
+                "Pulsar has its data in "
+                    + volume.path()
+                    + ", the inventory has "
+                    + settings.directory(),
+                "the pods keep the volumes that they have claimed, and Groundwork moves no data",
+                "Restore pulsar.directory. To use another disk, mount it at the former directory."));
+      }
+    }
+    return Optional.empty();
   }
 }

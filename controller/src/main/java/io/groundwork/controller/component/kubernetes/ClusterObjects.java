@@ -1,0 +1,126 @@
+package io.groundwork.controller.component.kubernetes;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+
+/**
+ * Reads what earlier runs have put into the Kubernetes cluster, so that edits of the inventory can
+ * be compared with it. Finds nothing while there is no API server.
+ */
+public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
+  private static final int MILLIS = 10_000;
+
+  /**
+   * A persistent volume that a pod has claimed.
+   *
+   * @param server address of its NFS server; empty for a directory on a node
+   * @param namespace of the claim
+   */
+  public record ClaimedVolume(
+      String name,
+      String storageClass,
+      String server,
+      String path,
+      String namespace,
+      String claim) {}
+
+  /** Returns the volumes in use that are directories or NFS exports. */
+  public List<ClaimedVolume> claimedVolumes() {
+    List<String> columns =
+        List.of(
+            ".metadata.name",
+            ".spec.storageClassName",
+            ".spec.nfs.server",
+            ".spec.nfs.path",
+            ".spec.local.path",
+            ".spec.claimRef.namespace",
+            ".spec.claimRef.name",
+            ".status.phase");
+    return rows("persistentvolumes", columns).stream()
+        .filter(row -> row.get(7).equals("Bound"))
+        .map(
+            row ->
+                new ClaimedVolume(
+                    row.get(0),
+                    row.get(1),
+                    row.get(2),
+                    row.get(3) + row.get(4),
+                    row.get(5),
+                    row.get(6)))
+        .toList();
+  }
+
+  /** Refuses another namespace for an installed service: its pods there would have new volumes. */
+  public void checkNamespace(String component, StatefulService service, Findings findings) {
+    List<String> namespaces =
+        rows("statefulsets", List.of(".metadata.name", ".metadata.namespace")).stream()
+            .filter(row -> row.get(0).equals(service.name()))
+            .map(row -> row.get(1))
+            .toList();
+    if (!namespaces.isEmpty()
+        && !namespaces.contains(service.namespace())
+        && wasApplied(component)) {
+      findings.add(otherNamespace(component, String.join(", ", namespaces), service.namespace()));
+    }
+  }
+
+  /** Returns the refusal of another namespace for a component with volumes. */
+  public static Finding otherNamespace(String component, String present, String wanted) {
+    return refusal(
+        component + " runs in the namespace " + present + ", the inventory has " + wanted,
+        "claims belong to their namespace: the new pods would start without the data",
+        "Restore "
+            + component
+            + ".namespace. To start again without the data, first run groundwork reset --only "
+            + component
+            + " with the former inventory.");
+  }
+
+  /** Returns the refusal of an edit that would part pods from their data. */
+  public static Finding refusal(String seen, String why, String action) {
+    return new Finding(null, "data-gone", Event.Level.ERROR, seen, why, action, false);
+  }
+
+  /** Returns the files of a service as the API server has them, in JSON; empty if unknown. */
+  public String configuration(StatefulService service) {
+    String path = "/api/v1/namespaces/" + service.namespace() + "/configmaps/" + service.name();
+    return text(new KubernetesQuery.Read(path, MILLIS));
+  }
+
+  /** Tells a service of Groundwork from another one with the same name. */
+  private boolean wasApplied(String component) {
+    String directory = KubernetesCluster.manifests();
+    return ask(new NodeQuery.Names(List.of(directory), MILLIS)) instanceof Answer.Tree tree
+        && tree.data().getOrDefault(directory, "").lines().anyMatch((component + ".yaml")::equals);
+  }
+
+  private List<List<String>> rows(String kind, List<String> columns) {
+    return text(new KubernetesQuery.Objects(kind, "", "", columns, MILLIS))
+        .lines()
+        .map(line -> List.of(line.split("\t", -1)))
+        .filter(row -> row.size() == columns.size())
+        .toList();
+  }
+
+  private String text(NodeQuery query) {
+    return ask(query) instanceof Answer.Text text ? text.text() : "";
+  }
+
+  private Answer ask(NodeQuery query) {
+    return WorkloadPhases.controlPlane(planContext)
+        .filter(
+            host ->
+                planContext.facts(host).listeners().stream()
+                    .anyMatch(each -> each.process().equals("kube-apiserver")))
+        .map(host -> nodeQueries.ask(host.name(), query))
+        .orElseGet(() -> new Answer.Failure("no API server runs", false));
+  }
+}

@@ -1,0 +1,71 @@
+package io.groundwork.controller.component.nfs;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.Exports;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
+import io.groundwork.inventory.Host;
+import java.util.List;
+
+/** Finds directories that a host exports now and the inventory no longer has. Their data stays. */
+final class WithdrawnExports {
+  /** The lines of the exports file, which begin with their paths. */
+  static final String LINES = Exports.PATH + "#/";
+
+  private WithdrawnExports() {}
+
+  private static List<String> of(Host host, Facts facts) {
+    FileFact file = facts.files().get(LINES);
+    return (file == null ? "" : file.content())
+        .lines()
+        .map(line -> line.split(" ", 2)[0])
+        .filter(path -> NfsHosts.exports(host).stream().noneMatch(each -> each.path().equals(path)))
+        .distinct()
+        .toList();
+  }
+
+  static void warn(PlanContext planContext, Findings findings) {
+    for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
+      for (String path : of(host, planContext.facts(host))) {
+        new HostCheck(findings, host.name(), "export-withdrawn")
+            .warning(
+                path + " will no longer be exported",
+                "its files stay there, but clients that have mounted it lose access",
+                "Unmount it on the clients first. If it has a new path, move the files by hand.");
+      }
+    }
+  }
+
+  /** Refuses to withdraw an export on which pods keep their data. */
+  static void checkVolumes(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
+      List<String> paths = of(host, planContext.facts(host));
+      if (paths.isEmpty()) {
+        continue;
+      }
+      new ClusterObjects(planContext, nodeQueries)
+          .claimedVolumes().stream()
+              .filter(
+                  volume -> volume.server().equals(host.address()) && paths.contains(volume.path()))
+              .forEach(
+                  volume ->
+                      findings.add(
+                          RollingRestartPolicy.missingData(
+                              host.name(),
+                              volume.path()
+                                  + " would no longer be exported, but it is the volume of the claim "
+                                  + volume.namespace()
+                                  + "/"
+                                  + volume.claim(),
+                              "its pod would lose access to its data",
+                              "Put the export back. To give it up, first delete the pod's claim and the volume "
+                                  + volume.name()
+                                  + " with kubectl.")));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.groundwork.controller.component.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.resource.Exports;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.fixture.FindingText;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Edits what the volumes of running pods depend on. */
+class VolumeEditTest {
+  private static final String EXPORT = "/nfs_share/k8s/kafka/former";
+
+  private PlanContextBuilder cluster = running("kafka-on-kubernetes-nfs.yaml");
+  private String volumes = "";
+  private String manifests = "kubernetes-kafka.yaml";
+
+  private final NodeQueries nodeQueries =
+      (host, query) -> {
+        if (query instanceof KubernetesQuery.Objects objects) {
+          return new Answer.Text(
+              objects.kind().equals("statefulsets") ? "kafka\tkafka\n" : volumes);
+        }
+        return query instanceof KubernetesQuery.Read
+            ? new Answer.Text(
+                "{\"server.properties\":\"log.dirs=/data\\nzookeeper.connect=zk:2181/kafka\\n\"}")
+            : new Answer.Tree(Map.of("/etc/kubernetes/groundwork", manifests));
+      };
+
+  private static PlanContextBuilder running(String example) {
+    PlanContextBuilder cluster = PlanContextBuilder.example(example);
+    cluster.facts("cp1").listener("", 6443, 9, "kube-apiserver", "");
+    return cluster;
+  }
+
+  @Test
+  void aServiceStaysInItsNamespace() {
+    assertThat(refused("kubernetes-kafka")).isEmpty();
+    cluster.set("/components/kubernetes-kafka/namespace", "other");
+    assertThat(refused("kubernetes-kafka"))
+        .containsExactly("kubernetes-kafka runs in the namespace kafka, the inventory has other");
+
+    manifests = "";
+    assertThat(refused("kubernetes-kafka")).as("it is not Groundwork's").isEmpty();
+  }
+
+  @Test
+  void brokersKeepTheirPathInZooKeeper() {
+    cluster.set("/components/kubernetes-kafka/zookeeper", "zk:2181");
+    assertThat(refused("kubernetes-kafka"))
+        .containsExactly("the brokers have the path /kafka in ZooKeeper, the inventory has /");
+  }
+
+  @Test
+  void anExportIsWithdrawnOnlyWithoutAClaim() {
+    cluster.facts("storage1").file(Exports.PATH + "#/", EXPORT + " 10.9.0.0/24(rw)");
+    volumes = "pv\tclass\t10.9.0.5\t" + EXPORT + "\t\tkafka\tdata-kafka-0\tBound\n";
+    assertThat(refused("nfs")).singleElement().asString().contains(EXPORT, "kafka/data-kafka-0");
+
+    volumes = volumes.replace("Bound", "Released");
+    assertThat(refused("nfs")).isEmpty();
+    assertThat(FindingText.problems(cluster.preflight("nfs")))
+        .contains("W storage1 export-withdrawn: " + EXPORT + " will no longer be exported");
+  }
+
+  @Test
+  void pulsarKeepsItsDirectoryAndNamespace() {
+    cluster = running("pulsar.yaml").set("/components/pulsar/directory", "/data/pulsar");
+    volumes =
+        "pv\tpulsar-local\t\t\t/data/pulsar/journal\tpulsar\tjournal-pulsar-bookie-0\tBound\n";
+    assertThat(refused("pulsar")).isEmpty();
+
+    cluster.set("/components/pulsar/directory", "/data/new");
+    assertThat(refused("pulsar")).singleElement().asString().contains("/data/pulsar/journal");
+    cluster.set("/components/pulsar/namespace", "other");
+    assertThat(refused("pulsar")).singleElement().asString().contains("namespace pulsar");
+  }
+
+  private List<String> refused(String component) {
+    return FindingText.errors(cluster.preflightLive(component, nodeQueries)).stream()
+        .map(Finding::seen)
+        .toList();
+  }
+}
