@@ -50,9 +50,13 @@ public final class Diagnosis {
     String logText = "";
     boolean isHealthy = true;
     String kernelProblems = BoundedReader.read(() -> new KernelLog(commands).problems());
+    PortHolders holders =
+        diagnosisRequest.port() > 0 ? PortHolders.of(facts, diagnosisRequest.port()) : null;
     if (!diagnosisRequest.unit().isEmpty()) {
       UnitStatusText statusText = unitStatusText(diagnosisRequest.unit());
-      UnitJournal unitJournal = UnitJournal.of(diagnosisRequest.unit(), commands, view);
+      boolean isRunning =
+          statusText.active() && holders != null && holders.belongTo(diagnosisRequest.unit());
+      UnitJournal unitJournal = UnitJournal.of(diagnosisRequest.unit(), isRunning, commands, view);
       sections.add(BoundedReader.readSection("unit", () -> status(diagnosisRequest.unit())));
       sections.add(
           BoundedReader.journalSection(
@@ -72,8 +76,7 @@ public final class Diagnosis {
     String full = new PathReport(commands, view).fullFileSystems(diagnosisRequest.paths());
     logText += full;
     isHealthy &= full.isEmpty();
-    if (diagnosisRequest.port() > 0) {
-      PortHolders holders = PortHolders.of(facts, diagnosisRequest.port());
+    if (holders != null) {
       sections.add(BoundedReader.section("port " + diagnosisRequest.port(), holders.text()));
       state += (state.isEmpty() ? "" : ", ") + holders.describe(diagnosisRequest.unit());
       isHealthy &= holders.belongTo(diagnosisRequest.unit());

@@ -1,37 +1,139 @@
 package io.groundwork.agent.diagnosis;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the part of a unit's journal that belongs to the present failure: the last start, and
- * the preceding starts that systemd repeated automatically, newest last. Lines from before a manual
- * start are irrelevant, since something may have been fixed in between.
+ * Extracts the lines of a unit's journal that can explain its present state: those since its latest
+ * start, and since the last line in which the service reported success.
  */
 final class LastStartJournal {
-  private static final int MOST_ATTEMPTS = 3;
   private static final String SYSTEMD = "systemd";
 
   /** The format of {@code journalctl -o short-iso}: time, host, source, message. */
   private static final Pattern LINE =
-      Pattern.compile("^\\S+ \\S+ (?<who>[^\\s:\\[]+)(?:\\[[0-9]+])?: (?<what>.*)$");
+      Pattern.compile("^(?<time>\\S+) \\S+ (?<who>[^\\s:\\[]+)(?:\\[[0-9]+])?: (?<what>.*)$");
 
-  private final List<StringBuilder> attempts = new ArrayList<>();
+  /** Kafka has started, or a ZooKeeper member serves. */
+  private static final Pattern SUCCESS =
+      Pattern.compile(
+          "INFO .*(?:Kafka Server started|\\[KafkaServer id=\\d+] started|Peer state changed: \\w+ - broadcast|Using checkIntervalMs=)");
+
+  private static final Pattern END =
+      Pattern.compile(
+          "[Mm]ain process exited|Failed with result|Deactivated successfully|: Succeeded\\.");
+  private static final String KILL = "code=killed, status=9/KILL";
+
+  /** Kafka lists its settings at each start, in hundreds of lines. */
+  private static final Pattern SETTING = Pattern.compile("[a-z][\\w.]*+ =(?: .*)?");
+
+  private static final Pattern LEVEL = Pattern.compile("(?:(?<error>ERROR|FATAL)|WARN|INFO) ");
+
+  /** A service that has run for a while ends this soon after the error that stops it. */
+  private static final Duration BEFORE_END = Duration.ofMinutes(2);
+
+  /** Older errors of a running service are over. */
+  private static final Duration RECENT_ERROR = Duration.ofSeconds(30);
+
+  /** Warnings about a lasting problem, such as a peer that is down, repeat within this time. */
+  private static final Duration RECENT_WARNING = Duration.ofSeconds(10);
+
+  private static final int MOST = 100 * 1024;
+
+  private Start latest = new Start(true);
+
+  /** The start before the latest, if systemd has repeated it by itself. */
+  private @Nullable Start previous;
+
   private boolean opened;
   private boolean repeated;
+  private Instant time = Instant.MAX;
 
-  private LastStartJournal() {
-    attempts.add(new StringBuilder());
+  /**
+   * A line without its time and source.
+   *
+   * @param time {@link Instant#MAX} if unknown
+   */
+  private record Line(Instant time, boolean isSystemd, String text) {}
+
+  /** The lines of one start. */
+  private static final class Start {
+    final List<Line> lines = new ArrayList<>();
+    boolean hasSucceeded;
+    boolean hasEnded;
+
+    /**
+     * @param hasSucceeded true if the start is older than the journal's first line
+     */
+    Start(boolean hasSucceeded) {
+      this.hasSucceeded = hasSucceeded;
+    }
+
+    String failure() {
+      if (!hasSucceeded || lines.isEmpty()) {
+        return text(lines.stream());
+      }
+      boolean isKilled =
+          lines.stream().anyMatch(line -> line.isSystemd() && line.text().contains(KILL));
+      Line last =
+          lines.stream()
+              .filter(LastStartJournal::isEnd)
+              .findFirst()
+              .orElse(lines.get(lines.size() - 1));
+      Instant from = last.time().minus(BEFORE_END);
+      return text(
+          lines.stream()
+              .filter(line -> line.isSystemd() || (!isKilled && !line.time().isBefore(from))));
+    }
   }
 
-  /** Returns the messages of at most three attempts, without times and names. */
-  static String extract(String journal) {
-    LastStartJournal lastStartJournal = new LastStartJournal();
-    journal.lines().forEach(lastStartJournal::take);
-    List<StringBuilder> all = lastStartJournal.attempts;
-    return String.join("", all.subList(Math.max(0, all.size() - MOST_ATTEMPTS), all.size()));
+  private LastStartJournal(String journal) {
+    journal.lines().filter(line -> !line.startsWith("-- ")).forEach(this::take);
+  }
+
+  /**
+   * Returns the lines of a service that does not serve. While systemd tries again, the latest start
+   * may not have reached the error yet, so the lines of the start before it follow.
+   */
+  static String ofFailure(String journal) {
+    LastStartJournal starts = new LastStartJournal(journal);
+    Start latest = starts.latest;
+    boolean isStarting = !latest.hasEnded && !latest.hasSucceeded;
+    return latest.failure()
+        + (isStarting && starts.previous != null ? starts.previous.failure() : "");
+  }
+
+  /** Returns the lines that are still current for a service that runs with its port open. */
+  static String ofRunning(String journal, Instant now) {
+    List<Line> current = new ArrayList<>();
+    Duration age = RECENT_ERROR;
+    for (Line line : new LastStartJournal(journal).latest.lines) {
+      Matcher level = LEVEL.matcher(line.text());
+      if (level.lookingAt()) {
+        age = level.group("error") == null ? RECENT_WARNING : RECENT_ERROR;
+      }
+      if (!line.time().isBefore(now.minus(age))) {
+        current.add(line);
+      }
+    }
+    return text(current.stream());
+  }
+
+  private static String text(Stream<Line> lines) {
+    String text = lines.map(line -> line.text() + "\n").collect(Collectors.joining());
+    // The first error is at the beginning, and how the process ended at the end.
+    return text.length() <= MOST
+        ? text
+        : text.substring(0, MOST / 2) + "\n" + text.substring(text.length() - MOST / 2);
   }
 
   /**
@@ -50,20 +152,40 @@ final class LastStartJournal {
     return stopped;
   }
 
-  private void take(String line) {
-    Matcher matcher = LINE.matcher(line);
-    if (line.startsWith("-- ")) {
-      return;
+  private void take(String text) {
+    Matcher matcher = LINE.matcher(text);
+    boolean headed = matcher.matches() && readTime(matcher.group("time"));
+    Line line =
+        new Line(
+            time,
+            headed && matcher.group("who").equals(SYSTEMD),
+            (headed ? matcher.group("what") : text).strip());
+    if (line.isSystemd()) {
+      systemd(line);
     }
-    boolean headed = matcher.matches();
-    String what = headed ? matcher.group("what") : line.strip();
-    if (headed && matcher.group("who").equals(SYSTEMD)) {
-      systemd(what);
+    if (SUCCESS.matcher(line.text()).find()) {
+      latest = new Start(true);
+    } else if (!SETTING.matcher(line.text()).matches()) {
+      latest.lines.add(line);
     }
-    attempts.get(attempts.size() - 1).append(what).append('\n');
   }
 
-  private void systemd(String what) {
+  /** Reads the time of a line. Before version 255, systemd writes the offset without a colon. */
+  private boolean readTime(String text) {
+    try {
+      time = OffsetDateTime.parse(text.replaceFirst("([-+]\\d\\d)(\\d\\d)$", "$1:$2")).toInstant();
+      return true;
+    } catch (DateTimeParseException e) {
+      return false; // a further line of a message, or a line of a log file
+    }
+  }
+
+  private static boolean isEnd(Line line) {
+    return line.isSystemd() && END.matcher(line.text()).find();
+  }
+
+  private void systemd(Line line) {
+    String what = line.text();
     if (what.startsWith("Starting ")) {
       begin();
       opened = true;
@@ -75,13 +197,13 @@ final class LastStartJournal {
     } else if (what.contains("Scheduled restart job") || what.contains("scheduling restart")) {
       repeated = true;
     }
+    latest.hasEnded |= isEnd(line);
   }
 
   private void begin() {
-    if (!repeated) {
-      attempts.clear();
-    }
+    // Before a manual start, something may have been fixed.
+    previous = repeated ? latest : null;
     repeated = false;
-    attempts.add(new StringBuilder());
+    latest = new Start(false);
   }
 }

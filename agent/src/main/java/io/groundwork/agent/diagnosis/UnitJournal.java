@@ -7,7 +7,10 @@ import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +29,16 @@ record UnitJournal(String journal, String failureLog) {
   private static final int LINES = 2500;
 
   private static final int LOG_LINES = 300;
-  private static final int MOST_EPISODE = 150 * 1024;
+  private static final int MOST_EPISODE = 210 * 1024;
 
-  static UnitJournal of(String unit, CommandRunner commands, NodeView view) {
+  /** The first line that Kafka or ZooKeeper writes to its log file. */
+  private static final Pattern FIRST_LINE =
+      Pattern.compile("kafka:type=kafka\\.Log4jController|Reading configuration from: ");
+
+  /**
+   * @param isRunning whether the service runs with its port open, so that only recent lines count
+   */
+  static UnitJournal of(String unit, boolean isRunning, CommandRunner commands, NodeView view) {
     try {
       CommandResult commandResult =
           commands.run(
@@ -45,14 +55,24 @@ record UnitJournal(String journal, String failureLog) {
       String journal = commandResult.output().strip();
       boolean silent = journal.lines().allMatch(line -> line.isBlank() || line.startsWith("-- "));
       if (commandResult.ok() && !silent) {
-        return new UnitJournal(
-            journal, BoundedReader.bounded(LastStartJournal.extract(journal), MOST_EPISODE) + "\n");
+        String current =
+            isRunning
+                ? LastStartJournal.ofRunning(journal, Instant.now())
+                : LastStartJournal.ofFailure(journal);
+        return new UnitJournal(journal, BoundedReader.bounded(current, MOST_EPISODE) + "\n");
       }
       String own = new ServiceLog(view).tail(unit, LOG_LINES);
-      return new UnitJournal(journal + "\n" + own, BoundedReader.bounded(own, MOST_EPISODE) + "\n");
+      return new UnitJournal(
+          journal + "\n" + own,
+          isRunning ? "" : BoundedReader.bounded(lastStart(own), MOST_EPISODE) + "\n");
     } catch (IOException | RuntimeException e) {
       return new UnitJournal("could not be read: " + e.getMessage(), "");
     }
+  }
+
+  private static String lastStart(String log) {
+    int start = FIRST_LINE.matcher(log).results().mapToInt(MatchResult::start).max().orElse(0);
+    return LastStartJournal.ofFailure(log.substring(start));
   }
 
   /** Reads the log files of a service below /var/log, for units with an empty journal. */

@@ -55,7 +55,7 @@ public final class FactsCollector {
         mounts.all(),
         listeners,
         new TraitsCollector(procFiles).collect(),
-        new PathEvidence(view).of(evidence),
+        new PathEvidence(procFiles.resolve("/"), view).of(evidence),
         System.currentTimeMillis());
   }
 

@@ -40,6 +40,8 @@ final class Mounts {
   private static final Set<String> NETWORK =
       Set.of("nfs", "nfs4", "cifs", "smb3", "ceph", "glusterfs", "fuse.glusterfs", "fuse.sshfs");
 
+  private static final Set<String> IMAGES = Set.of("squashfs", "iso9660", "erofs");
+
   private final ProcFiles procFiles;
   private final CommandRunner commands;
   private final Map<String, List<String>> fields = new LinkedHashMap<>();
@@ -60,7 +62,7 @@ final class Mounts {
       if (dash > 5 && words.size() > dash + 2) {
         String type = words.get(dash + 1);
         String path = unescaped(words.get(4));
-        if (LOCAL.contains(type) || NETWORK.contains(type)) {
+        if (isLocal(words) || NETWORK.contains(type) || isFuse(type, path)) {
           // If several file systems are mounted on a path, the last one is visible.
           fields.put(path, words);
         }
@@ -68,7 +70,7 @@ final class Mounts {
     }
     fields.forEach(
         (path, words) -> {
-          if (LOCAL.contains(type(words))) {
+          if (isLocal(words)) {
             local.add(path);
           }
         });
@@ -78,6 +80,20 @@ final class Mounts {
       thread.start();
       asking = thread;
     }
+  }
+
+  /** Any file system on a disk counts, except the read-only images of snaps and the like. */
+  private static boolean isLocal(List<String> words) {
+    String type = type(words);
+    return LOCAL.contains(type)
+        || (words.get(words.indexOf("-") + 2).startsWith("/dev/")
+            && !IMAGES.contains(type)
+            && !type.startsWith("fuse"));
+  }
+
+  /** Such a file system can hang like one on the network, so its size is not asked either. */
+  private static boolean isFuse(String type, String path) {
+    return type.startsWith("fuse") && !path.matches("/(proc|sys|run)/.*");
   }
 
   private void askInodes() {

@@ -6,6 +6,7 @@ import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,9 +21,11 @@ final class PathEvidence {
   private static final String EVERY = "/*/";
   private static final String ALL = "/*";
 
+  private final Path root;
   private final NodeView view;
 
-  PathEvidence(NodeView view) {
+  PathEvidence(Path root, NodeView view) {
+    this.root = root;
     this.view = view;
   }
 
@@ -117,6 +120,8 @@ final class PathEvidence {
     List<String> entries = List.of();
     if (pathStatus.isFile() && pathStatus.size() <= MOST_CONTENT) {
       content = new String(view.read(path, MOST_CONTENT), StandardCharsets.UTF_8);
+    } else if (pathStatus.isLink()) {
+      content = target(path);
     } else if (pathStatus.isDirectory()) {
       List<String> names = view.list(path);
       entries = names.subList(0, Math.min(MOST_NAMES, names.size()));
@@ -140,5 +145,16 @@ final class PathEvidence {
         content,
         List.copyOf(entries),
         view.isWritable(path));
+  }
+
+  /** Returns the real path that a link leads to; empty if it leads nowhere. */
+  private String target(String link) {
+    try {
+      return Path.of("/")
+          .resolve(root.toRealPath().relativize(root.resolve(link.substring(1)).toRealPath()))
+          .toString();
+    } catch (IOException e) {
+      return "";
+    }
   }
 }

@@ -99,7 +99,7 @@ public final class ForeignFiles {
         files.stream()
             .sorted(Comparator.comparingLong(TreeFile::changedMillis).reversed())
             .toList()) {
-      if (file.isLog() || excess > 0 || file.mtimeMillis() > recorded) {
+      if (file.isLog() || excess > 0) {
         foreign.add(file);
         excess -= file.isLog() ? 0 : file.size();
       }

@@ -17,6 +17,9 @@ public final class Kubectl {
   /** The name under which the API server records the fields that Groundwork sets. */
   public static final String MANAGER = "--field-manager=groundwork";
 
+  /** The problem if nothing listens on the port of the API server. */
+  public static final String NO_API_SERVER = "the API server does not answer: connection refused";
+
   private static final Pattern CONFLICT =
       Pattern.compile("conflicts? with \"(?<who>[^\"]+)\"(?: with subresource \"[^\"]+\")?");
   private static final Pattern LOG = Pattern.compile("[IWE]\\d{4} .*|Warning: .*");
@@ -70,7 +73,7 @@ public final class Kubectl {
             .limit(10)
             .collect(Collectors.joining("; "));
     return REFUSED.matcher(text).find()
-        ? "the API server does not answer: connection refused"
+        ? NO_API_SERVER
         : text.isEmpty()
             ? "no output"
             : text.replaceFirst("^(error: |Error from server( \\(\\w+\\))?: )", "");

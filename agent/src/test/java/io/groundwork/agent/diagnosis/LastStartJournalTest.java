@@ -2,10 +2,15 @@ package io.groundwork.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LastStartJournalTest {
   private static final String HEAD = "2026-11-21T09:00:00+0000 node2 ";
+
+  private static final String EXIT = "kafka.service: Main process exited, code=";
 
   private static String systemd(String what) {
     return HEAD + "systemd[1]: " + what + "\n";
@@ -31,33 +36,93 @@ class LastStartJournalTest {
   @Test
   void logLinesOfEarlierManualStartsAreOmitted() {
     String episode =
-        LastStartJournal.extract(failedStart("ERROR former") + failedStart("ERROR present"));
+        LastStartJournal.ofFailure(failedStart("ERROR former") + failedStart("ERROR present"));
     assertThat(episode).contains("ERROR present").doesNotContain("former");
   }
 
   @Test
   void automaticRestartsBelongToTheSameStart() {
     String episode =
-        LastStartJournal.extract(
+        LastStartJournal.ofFailure(
             failedStart("ERROR first") + automaticRestart() + start("INFO starting"));
     assertThat(episode).contains("ERROR first").contains("INFO starting");
   }
 
   @Test
-  void onlyTheLastThreeAutomaticRestartsAreIncluded() {
-    StringBuilder journal = new StringBuilder();
-    for (int i = 1; i <= 5; i++) {
-      journal.append(failedStart("ERROR " + i)).append(automaticRestart());
-    }
-    assertThat(LastStartJournal.extract(journal.toString()))
-        .contains("ERROR 3", "ERROR 4", "ERROR 5")
-        .doesNotContain("ERROR 1", "ERROR 2");
+  void onlyTheLatestOfRepeatedFailuresCounts() {
+    String journal = failedStart("ERROR 1") + automaticRestart() + failedStart("ERROR 2");
+
+    assertThat(LastStartJournal.ofFailure(journal)).contains("ERROR 2").doesNotContain("ERROR 1");
+  }
+
+  @Test
+  void aStartThatIsUnderWayComesBeforeTheOneThatFailed() {
+    String journal = failedStart("ERROR 1") + automaticRestart() + start("ERROR 2");
+
+    assertThat(LastStartJournal.ofFailure(journal)).containsSubsequence("ERROR 2", "ERROR 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INFO [KafkaRaftServer nodeId=1] Kafka Server started (KafkaRaftServer)",
+        "INFO [KafkaServer id=1] started (KafkaServer)",
+        "INFO Peer state changed: following - broadcast [QuorumPeer] (QuorumPeer)"
+      })
+  void linesBeforeTheLastSuccessAreOmitted(String success) {
+    String journal =
+        failedStart("ERROR crash")
+            + automaticRestart()
+            + start("ERROR early")
+            + kafka(success)
+            + kafka("ERROR late");
+
+    assertThat(LastStartJournal.ofFailure(journal)).isEqualTo("ERROR late\n");
+  }
+
+  @Test
+  void anErrorLongBeforeTheEndIsNotItsCause() {
+    String journal =
+        kafka("ERROR old")
+            + (kafka("ERROR fatal") + systemd(EXIT + "exited, status=1/FAILURE"))
+                .replace("T09", "T10");
+
+    assertThat(LastStartJournal.ofFailure(journal)).contains("ERROR fatal").doesNotContain("old");
+  }
+
+  @Test
+  void noLineOfARunningServiceExplainsWhyItWasKilled() {
+    String kill = EXIT + "killed, status=9/KILL";
+
+    assertThat(LastStartJournal.ofFailure(kafka("ERROR harmless") + systemd(kill)))
+        .isEqualTo(kill + "\n");
+  }
+
+  @Test
+  void theLinesOfARunningServiceGrowOld() {
+    String journal =
+        (kafka("WARN no connection") + kafka("java.io.IOException") + kafka("ERROR x"))
+            .replace("+0000", "+01:00");
+    Instant written = Instant.parse("2026-11-21T08:00:00Z");
+
+    assertThat(LastStartJournal.ofRunning(journal, written.plusSeconds(5))).hasLineCount(3);
+    assertThat(LastStartJournal.ofRunning(journal, written.plusSeconds(20))).isEqualTo("ERROR x\n");
+    assertThat(LastStartJournal.ofRunning(journal, written.plusSeconds(60))).isEmpty();
+  }
+
+  @Test
+  void theFirstErrorOutlastsALongLog() {
+    String journal = start("ERROR first") + kafka("INFO " + "x".repeat(500)).repeat(1000);
+
+    assertThat(LastStartJournal.ofFailure(journal))
+        .contains("ERROR first")
+        .hasSizeLessThan(110_000);
   }
 
   @Test
   void linePrefixesAreRemovedAndMultilineMessagesKept() {
     String episode =
-        LastStartJournal.extract(
+        LastStartJournal.ofFailure(
             "-- Boot 1 --\n" + kafka("ERROR x") + "                    at y\n");
     assertThat(episode).isEqualTo("ERROR x\nat y\n");
   }
@@ -65,7 +130,7 @@ class LastStartJournalTest {
   @Test
   void automaticRestartsOfOldSystemdVersionsAreRecognized() {
     String episode =
-        LastStartJournal.extract(
+        LastStartJournal.ofFailure(
             failedStart("ERROR first")
                 + systemd("kafka.service holdoff time over, scheduling restart.")
                 + start("INFO starting"));
@@ -75,7 +140,7 @@ class LastStartJournalTest {
   @Test
   void theStartOfAUnitWithoutPreCommandsIsRecognized() {
     String started = systemd("Started chrony.service - chrony.");
-    assertThat(LastStartJournal.extract(started + kafka("former") + started + kafka("present")))
+    assertThat(LastStartJournal.ofFailure(started + kafka("former") + started + kafka("present")))
         .contains("present")
         .doesNotContain("former");
   }

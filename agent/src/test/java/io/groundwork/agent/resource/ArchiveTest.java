@@ -7,6 +7,7 @@ import io.groundwork.agent.node.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchiveTest {
   @TempDir Path root;
@@ -179,6 +181,54 @@ class ArchiveTest {
     apply(machine.node(), archive);
     machine.put("/opt/tool/1.0/lib/evil.jar", "");
     assertThat(archive.observe(machine.view()).has("tree")).isTrue();
+  }
+
+  @Test
+  void theLogsOfApachesScriptsAreNoDriftButAreNamedBeforeTheyAreDeleted() throws IOException {
+    Archive archive = apply(Tarball.valid());
+    machine.put("/opt/tool/1.0/logs/connect.log", "x");
+    assertThat(archive.observe(machine.view())).isEqualTo(Drift.NONE);
+
+    machine.put("/opt/tool/1.0/lib/own.jar", "x");
+
+    assertThat(deleted(archive))
+        .containsExactly("/opt/tool/1.0/lib/own.jar", "/opt/tool/1.0/logs/connect.log");
+  }
+
+  @Test
+  void allFilesOfADirectoryThatOthersUnpackedAreNamed() throws IOException {
+    machine.put("/opt/tool/1.0/theirs", "x");
+
+    assertThat(deleted(archive(Tarball.valid().gzipped()))).containsExactly("/opt/tool/1.0/theirs");
+  }
+
+  /** Version 1.0.0 wrote only the source and the fingerprint. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecordWithoutAListOfFilesStillWorks(boolean wasTreeCopied) throws IOException {
+    Archive archive = apply(Tarball.valid());
+    Path record = machine.at(ArchiveRecord.file(archive.path()));
+    Files.write(record, Files.readAllLines(record).subList(0, 2));
+    FileTime written = Files.getLastModifiedTime(record);
+    if (wasTreeCopied) {
+      Files.setLastModifiedTime(record, FileTime.fromMillis(written.toMillis() - 60_000));
+    }
+    assertThat(archive.observe(machine.view())).isEqualTo(Drift.NONE);
+
+    Path own = machine.at("/opt/tool/1.0/lib/own.jar");
+    Files.writeString(own, "copied with its old time");
+    do {
+      Files.setLastModifiedTime(own, FileTime.fromMillis(0));
+    } while (((FileTime) Files.getAttribute(own, "unix:ctime")).toMillis() <= written.toMillis());
+
+    assertThat(deleted(archive)).containsExactly("/opt/tool/1.0/lib/own.jar");
+  }
+
+  private List<String> deleted(Archive archive) throws IOException {
+    return archive.observe(machine.view()).differences().stream()
+        .filter(difference -> difference.what().equals(ForeignFiles.DELETES))
+        .flatMap(difference -> difference.seen().lines())
+        .toList();
   }
 
   @Test

@@ -25,15 +25,27 @@ public final class PathFileSystem {
    * A file system with less free space counts as full: not even a file's first block can be
    * written.
    */
-  private static final long FULL = 1 << 20;
+  public static final long FULL = 1 << 20;
 
   private PathFileSystem() {}
 
   /** Returns the mount that contains a path, whether or not the path exists. */
   public static Optional<Mount> findMount(Facts facts, String path) {
+    String real = withoutLinks(facts, path);
     return facts.mounts().stream()
-        .filter(m -> isWithin(path, m.path()))
+        .filter(m -> isWithin(real, m.path()))
         .max(Comparator.comparingInt(m -> m.path().length()));
+  }
+
+  /** Follows the last link in a path that the facts know. */
+  private static String withoutLinks(Facts facts, String path) {
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      FileFact there = facts.files().get(path.substring(0, end));
+      if (there != null && there.type().equals("link") && there.content().startsWith("/")) {
+        return there.content() + path.substring(end);
+      }
+    }
+    return path;
   }
 
   /**
@@ -80,7 +92,7 @@ public final class PathFileSystem {
   }
 
   /** Describes the file system of a path if it is full; empty if there is space. */
-  public static String describeFullDisk(Facts facts, String path) {
+  private static String describeFullDisk(Facts facts, String path) {
     return findMount(facts, path)
         .filter(PathFileSystem::isFull)
         .map(
@@ -105,7 +117,9 @@ public final class PathFileSystem {
       HostCheck check, Facts facts, String path, long atLeast, Mount mount) {
     String seen = path + ": " + megabytes(mount.free()) + " free on " + mount.path();
     FileFact there = facts.files().get(path);
-    if (mount.free() >= atLeast) {
+    if (mount.free() < 0) {
+      check.pass(path + " is on " + mount.type() + ", whose free space is not asked");
+    } else if (mount.free() >= atLeast) {
       check.pass(seen);
     } else if (isFull(mount)) {
       check.error(

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,6 +39,11 @@ public final class KnownCauses {
       shipped = known;
     }
     return known;
+  }
+
+  /** Returns the table with only these rows. */
+  KnownCauses only(Set<String> names) {
+    return new KnownCauses(causes.stream().filter(cause -> names.contains(cause.name())).toList());
   }
 
   List<Cause> all() {
@@ -133,7 +139,7 @@ public final class KnownCauses {
   /**
    * A known cause that was found in a text.
    *
-   * @param name of the row in the table
+   * @param name of the row in the table; empty for an error that has no row
    * @param meaning what is wrong
    * @param next what to do next
    * @param line the original line with the message

@@ -3,20 +3,23 @@ package io.groundwork.controller.engine;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.diagnosis.Symptoms.Section;
-import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.LastLogError;
 import io.groundwork.controller.component.PathFileSystem;
-import io.groundwork.controller.diagnosis.KnownCauses;
+import io.groundwork.controller.diagnosis.FailureCause;
 import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
 import io.groundwork.controller.report.SupportFiles;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,7 @@ import java.util.stream.Collectors;
  */
 final class Diagnostics {
   private static final int LAST_LINES = 30;
+  private static final int DISK_MILLIS = 5000;
 
   /**
    * The maximum number of sections that are read. No diagnosis has this many, but a compromised
@@ -84,15 +88,35 @@ final class Diagnostics {
             .filter(r -> r instanceof Service service && service.unit().equals(suspect.unit()))
             .flatMap(resource -> ((Service) resource).inputs().stream())
             .toList();
-    List<String> paths = suspect.dataDir().isEmpty() ? List.of() : List.of(suspect.dataDir());
-    return DiagnosisRequest.ofUnit(suspect.unit(), suspect.port(), paths).with(files);
+    return DiagnosisRequest.ofUnit(suspect.unit(), suspect.port(), directories(suspect))
+        .with(files);
+  }
+
+  /** Returns all data directories of a service; its gates name only the first. */
+  private List<String> directories(Gate.Suspect suspect) {
+    Inventory inventory = context.runInputs().inventory();
+    Host host = inventory.hosts().get(suspect.host());
+    Set<String> directories = new LinkedHashSet<>();
+    if (!suspect.dataDir().isEmpty()) {
+      directories.add(suspect.dataDir());
+      context
+          .runInputs()
+          .components()
+          .forEach(
+              (name, component) -> {
+                if (host != null && host.has(name) && suspect.unit().equals(name + ".service")) {
+                  directories.addAll(component.requirements(inventory, host).dataDirectories());
+                }
+              });
+    }
+    return List.copyOf(directories);
   }
 
   /**
    * Returns the request for a resource that failed. The port and the data directory of a service
    * are taken from the gates of its phase.
    */
-  private static DiagnosisRequest requestFor(HostPhase hostPhase, Resource resource) {
+  private DiagnosisRequest requestFor(HostPhase hostPhase, Resource resource) {
     if (!(resource instanceof Service service)) {
       return resource.diagnosis();
     }
@@ -100,10 +124,7 @@ final class Diagnostics {
         .flatMap(gate -> gate.suspects().stream())
         .filter(s -> s.host().equals(hostPhase.host()) && s.unit().equals(service.unit()))
         .findFirst()
-        .map(
-            s ->
-                DiagnosisRequest.ofUnit(
-                    s.unit(), s.port(), s.dataDir().isEmpty() ? List.of() : List.of(s.dataDir())))
+        .map(s -> DiagnosisRequest.ofUnit(s.unit(), s.port(), directories(s)))
         .orElseGet(() -> DiagnosisRequest.ofUnit(service.unit(), 0, List.of()))
         .with(service.inputs());
   }
@@ -113,7 +134,7 @@ final class Diagnostics {
     if (reportedTargets.add(key(host, diagnosisRequest))) {
       report(host, diagnosisRequest, symptoms);
     }
-    Optional<RecognizedCause> cause = KnownCauses.builtIn().find(error + "\n" + symptoms.logText());
+    Optional<RecognizedCause> cause = FailureCause.of(error, symptoms.logText());
     return cause
         .map(c -> new Reason(host, symptoms.state(), c.name(), c.meaning(), c.next(), c.line()))
         .orElseGet(() -> unknown(host, symptoms));
@@ -124,8 +145,7 @@ final class Diagnostics {
    * result is not cached, because the final diagnosis may show something else.
    */
   boolean failureRecurs(Gate.Suspect service) {
-    return KnownCauses.builtIn()
-        .find(ask(service.host(), requestFor(service)).logText())
+    return FailureCause.of("", ask(service.host(), requestFor(service)).logText())
         .filter(RecognizedCause::isPermanent)
         .isPresent();
   }
@@ -135,30 +155,49 @@ final class Diagnostics {
    * free space, or if the node does not answer.
    */
   String fullDisk(Gate.Suspect service) {
-    if (service.dataDir().isEmpty()) {
+    List<String> directories = directories(service);
+    if (directories.isEmpty()
+        || !(context
+                .sessionPool()
+                .ask(service.host(), new NodeQuery.DiskUsage(directories, DISK_MILLIS))
+            instanceof Answer.Disks disks)) {
       return "";
     }
-    try {
-      Facts facts = context.sessionPool().session(service.host()).gatherFacts(List.of());
-      String full = PathFileSystem.describeFullDisk(facts, service.dataDir());
-      return full.isEmpty() ? "" : "the disk is full on " + service.host() + ": " + full;
-    } catch (SessionException | IllegalStateException e) {
-      return "";
-    }
+    return disks.disks().stream()
+        .filter(disk -> disk.used() > 0 && disk.free() < PathFileSystem.FULL)
+        .map(
+            disk ->
+                "the disk is full on "
+                    + service.host()
+                    + ": "
+                    + disk.directory()
+                    + ": "
+                    + PathFileSystem.megabytes(disk.free())
+                    + " free on "
+                    + disk.mountPoint())
+        .findFirst()
+        .orElse("");
   }
 
-  /** Describes a failure without a known cause by the last line that looks like an error. */
+  /** Checks whether the log of a service shows a known cause. */
+  boolean hasKnownCause(Gate.Suspect service) {
+    return FailureCause.of("", symptoms(service.host(), requestFor(service)).logText())
+        .filter(cause -> !cause.name().isEmpty())
+        .isPresent();
+  }
+
+  /** Describes a failure for which the log has no error. */
   private static Reason unknown(String host, Symptoms symptoms) {
-    String line = LastLogError.of(symptoms.logText());
     boolean hasNoSymptoms = symptoms.state().isEmpty() && symptoms.logText().isBlank();
-    if (line.isEmpty() && (symptoms.isHealthy() || hasNoSymptoms)) {
-      return new Reason(host, symptoms.state(), "", "", "", "");
-    }
-    String means =
-        line.isEmpty()
-            ? "the log contains no known error message"
-            : "last error in the log: " + line;
-    return new Reason(host, symptoms.state(), "", means, "See the diagnosis.", line);
+    return symptoms.isHealthy() || hasNoSymptoms
+        ? new Reason(host, symptoms.state(), "", "", "", "")
+        : new Reason(
+            host,
+            symptoms.state(),
+            "",
+            "the log contains no known error message",
+            "See the diagnosis.",
+            "");
   }
 
   private Symptoms symptoms(String host, DiagnosisRequest diagnosisRequest) {

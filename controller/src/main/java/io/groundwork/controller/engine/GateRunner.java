@@ -116,8 +116,8 @@ public final class GateRunner {
   }
 
   /**
-   * Diagnoses why a gate is closed. Returns the reason of the first unhealthy suspect, or of the
-   * first suspect if all are healthy.
+   * Diagnoses why a gate is closed. Returns the reason of the first unhealthy suspect. Of several
+   * healthy ones, only one with a known cause is blamed, because all log the errors of the others.
    */
   private @Nullable Reason diagnose(Gate gate, String why) {
     List<Gate.Suspect> suspects = gate.suspects();
@@ -126,15 +126,20 @@ public final class GateRunner {
             suspects.stream()
                 .map(s -> context.executor().start(() -> diagnostics.isHealthy(s)))
                 .toList());
-    List<Gate.Suspect> diagnosed =
+    List<Gate.Suspect> blamed =
         suspects.stream()
-            .filter(s -> !healthy.get(suspects.indexOf(s)))
-            .limit(MAX_DIAGNOSED)
+            .filter(s -> suspects.size() == 1 || !healthy.get(suspects.indexOf(s)))
             .toList();
-    if (diagnosed.isEmpty()) {
-      diagnosed = suspects.stream().limit(1).toList();
+    if (blamed.isEmpty()) {
+      blamed = suspects.stream().filter(diagnostics::hasKnownCause).toList();
     }
-    List<Reason> reasons = diagnosed.stream().map(s -> diagnostics.diagnose(s, why)).toList();
+    if (blamed.isEmpty() && !suspects.isEmpty()) {
+      // The support archive gets one of them, and the gate's own words may name a known cause.
+      Reason reason = diagnostics.diagnose(suspects.get(0), why);
+      return reason.cause().isEmpty() ? null : reason;
+    }
+    List<Reason> reasons =
+        blamed.stream().limit(MAX_DIAGNOSED).map(s -> diagnostics.diagnose(s, why)).toList();
     return reasons.isEmpty() ? null : reasons.get(0);
   }
 

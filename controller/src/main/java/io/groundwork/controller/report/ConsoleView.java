@@ -69,7 +69,10 @@ final class ConsoleView implements EventView {
       return;
     }
     boolean wasEmpty = isNothingHeld();
-    boolean isHeld = event instanceof Event.Failed || event instanceof Event.Finding;
+    boolean isHeld =
+        event instanceof Event.Failed
+            || event instanceof Event.Finding
+            || (joinsPhases && SharedAdvice.isHostFailure(event));
     if (isHeld) {
       held.add(event);
     } else if (joinsPhases && event instanceof Event.TimeSpent spent) {

@@ -1,13 +1,15 @@
 package io.groundwork.controller.report;
 
 import io.groundwork.controller.report.Terminal.Style;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the end of commands that change or verify clusters: the gates that passed, by component,
@@ -152,26 +154,33 @@ final class RunSummary implements Summary {
     private FailureReasons() {}
 
     static List<String> of(RunState runState) {
-      Map<String, Map<String, String>> hosts = new LinkedHashMap<>();
-      for (Event.ResourceDone done : runState.drifted) {
-        add(hosts, done.reason());
-      }
-      for (Event.GateChecked gate : runState.gates) {
-        add(hosts, gate.reason());
-      }
-      return hosts.entrySet().stream().map(e -> line(e.getKey(), e.getValue())).toList();
+      Map<String, List<Reason>> byAdvice =
+          Stream.concat(
+                  runState.drifted.stream().map(Event.ResourceDone::reason),
+                  runState.gates.stream().map(Event.GateChecked::reason))
+              // Without an explanation, the diagnosis found nothing wrong on the node.
+              .filter(reason -> reason != null && !reason.explanation().isEmpty())
+              .collect(
+                  Collectors.groupingBy(Reason::nextStep, LinkedHashMap::new, Collectors.toList()));
+      return byAdvice.entrySet().stream().map(e -> line(e.getKey(), texts(e.getValue()))).toList();
     }
 
-    /** Adds a reason, unless the diagnosis found nothing wrong on the node. */
-    private static void add(Map<String, Map<String, String>> hosts, @Nullable Reason reason) {
-      if (reason != null && !reason.explanation().isEmpty()) {
-        hosts
-            .computeIfAbsent(reason.nextStep(), next -> new TreeMap<>())
-            .merge(
-                reason.host(),
-                Format.joined(reason.state(), reason.explanation()),
-                (one, other) -> one.contains(other) ? one : one + ", " + other);
+    /**
+     * Returns the text of each host. Hosts with the same explanation get the state of the first of
+     * them, because theirs differ only by the moment at which systemd was asked.
+     */
+    private static Map<String, String> texts(List<Reason> reasons) {
+      Map<String, String> states = new HashMap<>();
+      Map<String, String> texts = new TreeMap<>();
+      for (Reason reason : reasons) {
+        String unit = reason.state().split(" ", 2)[0];
+        String state = states.computeIfAbsent(unit + reason.explanation(), key -> reason.state());
+        texts.merge(
+            reason.host(),
+            Format.joined(state, reason.explanation()),
+            (one, other) -> one.contains(other) ? one : one + ", " + other);
       }
+      return texts;
     }
 
     private static String line(String advice, Map<String, String> reasons) {

@@ -28,12 +28,36 @@ final class SharedAdvice {
     return groups.values().stream().map(SharedAdvice::joined).toList();
   }
 
+  /** Checks whether an event is a closed gate or a failed resource of one host. */
+  static boolean isHostFailure(Event event) {
+    return (event instanceof Event.GateChecked gate
+            && gate.host() != null
+            && !gate.verdict().equals("pass"))
+        || (event instanceof Event.ResourceDone done && done.outcome() == Event.Outcome.STUCK);
+  }
+
+  /** Returns what a line shows of a reason; the end of the run names its explanation. */
+  private static String shown(@Nullable Reason reason) {
+    return reason == null
+        ? ""
+        : reason.explanation().isEmpty() ? reason.host() + reason.state() : reason.explanation();
+  }
+
   /** Returns null for events that are never joined: those without a host or without advice. */
   private static @Nullable Key key(Event event) {
     if (event instanceof Event.Failed e && e.host() != null && !e.nextStep().isEmpty()) {
       return new Key(e.what(), "", e.nextStep(), e.exitCode());
     } else if (event instanceof Event.Finding e && e.host() != null && !e.action().isEmpty()) {
       return new Key(e.check(), e.why(), e.action(), e.level());
+    } else if (event instanceof Event.GateChecked e && isHostFailure(e)) {
+      return new Key(
+          e.component() + " " + e.gate(), e.verdict(), shown(e.reason()), Event.GateChecked.class);
+    } else if (event instanceof Event.ResourceDone e && isHostFailure(e)) {
+      return new Key(
+          e.component() + " " + e.resource(),
+          String.valueOf(e.error()),
+          shown(e.reason()),
+          Format.drift(e.drift()));
     }
     return null;
   }
@@ -47,6 +71,29 @@ final class SharedAdvice {
     if (first instanceof Event.Failed e) {
       group.forEach(each -> put(seen, ((Event.Failed) each).host(), ((Event.Failed) each).why()));
       return new Event.Failed(hosts(seen), e.what(), texts(seen), e.nextStep(), e.exitCode());
+    }
+    if (first instanceof Event.GateChecked e) {
+      group.forEach(
+          each ->
+              put(
+                  seen,
+                  ((Event.GateChecked) each).host(),
+                  ((Event.GateChecked) each).explanation()));
+      return new Event.GateChecked(
+          hosts(seen), e.component(), e.gate(), e.verdict(), texts(seen), e.millis(), e.reason());
+    }
+    if (first instanceof Event.ResourceDone e) {
+      group.forEach(each -> put(seen, ((Event.ResourceDone) each).host(), ""));
+      return new Event.ResourceDone(
+          hosts(seen),
+          e.component(),
+          e.phase(),
+          e.resource(),
+          e.outcome(),
+          e.drift(),
+          e.millis(),
+          e.error(),
+          e.reason());
     }
     Event.Finding e = (Event.Finding) first;
     group.forEach(each -> put(seen, ((Event.Finding) each).host(), ((Event.Finding) each).seen()));
@@ -68,15 +115,17 @@ final class SharedAdvice {
   }
 
   /**
-   * Returns the text if it is the same for all hosts, otherwise each text after the name of its
-   * host.
+   * Returns the text if it is the same for all hosts, otherwise each text after the names of its
+   * hosts.
    */
   static String texts(Map<String, String> seen) {
     if (seen.values().stream().distinct().count() == 1) {
       return seen.values().iterator().next();
     }
+    Map<String, String> hostsByText = new LinkedHashMap<>();
+    seen.forEach((host, text) -> hostsByText.merge(text, host, (one, other) -> one + ", " + other));
     List<String> texts = new ArrayList<>();
-    seen.forEach((host, text) -> texts.add(host + ": " + text));
+    hostsByText.forEach((text, hosts) -> texts.add(hosts + ": " + text));
     return String.join("; ", texts);
   }
 }

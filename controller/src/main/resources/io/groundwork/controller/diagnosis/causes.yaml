@@ -4,7 +4,8 @@
 # pattern matched. 'lasts: true' marks failures that repeat at every start until the cause is fixed, so that
 # a gate need not wait after such a failure. Each row has an original message in
 # src/test/resources/causes/NAME.txt, and a test checks all of them. Releases change the wording of their
-# messages: add a row for each wording.
+# messages: add a row for each wording. In a log, only the first error and the lines before it count, except
+# for the rows that FailureCause names as decisive.
 
 # --- What the node itself records, whatever the software said ---
 
@@ -149,6 +150,12 @@
   pattern: 'Could not find a ''KafkaServer'' or ''(?<listener>[^'']+)\.KafkaServer'' entry in the JAAS configuration'
   means: a SASL listener has no credentials
   next: Set listener.name.LISTENER.MECHANISM.sasl.jaas.config in kafka.properties.
+  lasts: true
+
+- name: setting-class-missing
+  pattern: 'ConfigException: [^\n]*?Class (?<class>[\w.$]+) could not be found'
+  means: a property names the class ${class}, which is not on the class path
+  next: Add the jar with the class to kafka.plugins, or correct the property, then run Groundwork again.
   lasts: true
 
 - name: kafka-setting
@@ -346,6 +353,11 @@
   means: files of the program are missing; Java cannot find ${class}
   next: Move the directory of this version below /opt away, then run 'groundwork install', which unpacks it again.
   lasts: true
+
+- name: class-missing
+  pattern: 'java\.lang\.ClassNotFoundException: (?<class>[\w.$]+)'
+  means: "the class ${class} is not on the class path (ClassNotFoundException)"
+  next: Correct the property that names it. If it belongs to a plug-in of Kafka, add its jar, and those that it needs, to kafka.plugins.
 
 - name: java-cannot-start
   pattern: 'Could not create the Java Virtual Machine|Error occurred during initialization of VM'

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.FakeGate;
@@ -112,7 +113,8 @@ class InstallFailureTest extends InstallScenario {
 
   @Test
   void aFullDiskEndsTheWaitForAGate() {
-    scenario.nodes.get("a").facts.mount("/dev/vdb", "/data", "xfs", 0);
+    scenario.nodes.get("a").disks =
+        List.of(new Answer.Disk("/data", "/mnt", 1 << 30, 0, 0, 0, true));
     FakeGate slow =
         new FakeGate(
             "share",
@@ -137,7 +139,7 @@ class InstallFailureTest extends InstallScenario {
             gate -> {
               assertThat(gate.verdict()).isEqualTo("never");
               assertThat(gate.explanation())
-                  .isEqualTo("the disk is full on a: /data: 0 MiB free on /data (/dev/vdb)");
+                  .isEqualTo("the disk is full on a: /data: 0 MiB free on /mnt");
             });
   }
 

@@ -120,7 +120,7 @@ class KnownCausesTest {
     return KnownCauses.builtIn().find(message(name)).orElseThrow();
   }
 
-  private static String message(String name) {
+  static String message(String name) {
     String resource = "/causes/" + name + ".txt";
     try (InputStream in = KnownCausesTest.class.getResourceAsStream(resource)) {
       if (in == null) {

@@ -7,6 +7,7 @@ import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
@@ -42,6 +43,7 @@ public class FakeComponent implements Component {
   @Nullable String changeBlockedBy = "all must take part";
 
   public final FakeRecovery recovery;
+  public LiveChecks liveChecks = LiveChecks.NONE;
 
   private FakeComponent(String name) {
     this.name = name;
@@ -88,6 +90,11 @@ public class FakeComponent implements Component {
   @Override
   public @Nullable String revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
     return revertBlockedBy.get(host.name());
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return liveChecks;
   }
 
   @Override

@@ -244,6 +244,25 @@ class ReportTest {
   }
 
   @Test
+  void theSameFailureOnFiveHostsIsPrintedOnce() {
+    try (Report report = console.open(false, new RunSummary())) {
+      for (int i = 1; i <= 5; i++) {
+        String host = "node" + i;
+        Reason reason =
+            new Reason(host, "kafka.service failed, restarts: " + i, "", "no class", "Add it.", "");
+        report.add(
+            new Event.GateChecked(host, "kafka", "registered", "never", "it ended", 5, reason));
+      }
+      report.finish(HostStates.of(5));
+    }
+
+    assertThat(console.out.toString())
+        .containsOnlyOnce("it ended")
+        .containsOnlyOnce("no class")
+        .contains("node1, node2, node3, node4, node5 · kafka · gate registered");
+  }
+
+  @Test
   void reasonsWithTheSameAdviceAreOneLineAtTheEnd() {
     try (Report report = console.open(false, new RunSummary())) {
       report.add(new Event.HostRoles("node1", List.of("kafka")));

@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
@@ -133,8 +134,9 @@ final class KubernetesCommands {
         : failure(result);
   }
 
-  private static Answer failure(CommandResult result) {
-    return new Answer.Failure(Kubectl.problem(result.output()), false);
+  private Answer failure(CommandResult result) {
+    return new StoppedApiServer(new LiveView(root, commands))
+        .explain(Kubectl.problem(result.output()));
   }
 
   /**

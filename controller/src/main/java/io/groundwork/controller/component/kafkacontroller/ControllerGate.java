@@ -63,7 +63,9 @@ interface ControllerGate extends Gate {
     Answer answer =
         nodeQueries.ask(
             controllers.queryHost(), new KafkaQuery.Quorum(controllers.servers(), MILLIS));
-    return answer instanceof Answer.Quorum quorum ? judge.apply(quorum) : Verdict.closed(answer);
+    return answer instanceof Answer.Quorum quorum
+        ? judge.apply(quorum)
+        : new AbsentControllers(controllers).explain(Verdict.closed(answer), nodeQueries);
   }
 
   /**

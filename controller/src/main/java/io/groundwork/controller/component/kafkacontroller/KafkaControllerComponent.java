@@ -112,6 +112,7 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     ControllerPreflight.check(planContext, findings);
+    Controllers.of(planContext).ifPresent(all -> new AbsentControllers(all).report(findings));
   }
 
   @Override

@@ -3,10 +3,9 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.controller.component.LastLogError;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.diagnosis.KnownCauses;
+import io.groundwork.controller.diagnosis.FailureCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -126,16 +125,16 @@ final class PodProblems {
     return new PodProblem(text, pod.restarts() >= MOST_RESTARTS);
   }
 
-  /** Explains why the last container failed: a known cause, or its last error message. */
+  /** Explains why the last container failed: a known cause, or its first error. */
   private static String lastError(PodState pod) {
     if (pod.lastEnd().equals("OOMKilled")) {
       return ": it needs more memory than its limit";
     }
-    String line = LastLogError.of(pod.lastLog());
-    return KnownCauses.builtIn()
-        .find(pod.lastLog())
-        .map(cause -> ": " + cause.meaning() + " (" + cause.line().strip() + ")")
-        .orElse(line.isEmpty() ? "" : ": " + line);
+    return FailureCause.of("", pod.lastLog())
+        .map(
+            cause ->
+                ": " + cause.meaning() + (cause.name().isEmpty() ? "" : " (" + cause.line() + ")"))
+        .orElse("");
   }
 
   private PodProblem starting(PodState pod) {

@@ -145,7 +145,8 @@ class ControllerPreflightTest {
     Component component = PlanContextBuilder.component(Kafka4Install.CONTROLLER);
     cluster.unreachable("node2");
     assertThat(component.phases(cluster.planContext())).isNotEmpty();
-    assertThat(findings()).isEmpty();
+    assertThat(findings())
+        .containsExactly("W node2 kafka-quorum: the machine of controller 3001 cannot be reached");
     cluster.remove("/hosts/node2/kafka-controller/id");
     assertThat(findings())
         .containsExactly(

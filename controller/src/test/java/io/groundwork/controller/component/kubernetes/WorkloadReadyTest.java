@@ -157,7 +157,7 @@ class WorkloadReadyTest {
     assertThat(check())
         .isEqualTo(
             new Verdict.NotYet(
-                "0 of 2 pods ready; kafka-1 has failed 2 times: FATAL the volume is not writable"));
+                "0 of 2 pods ready; kafka-1 has failed 2 times: first error in the log: FATAL the volume is not writable"));
     pod("", 4, "CrashLoopBackOff", "back-off", "OOMKilled", "");
     assertThat(check())
         .isEqualTo(

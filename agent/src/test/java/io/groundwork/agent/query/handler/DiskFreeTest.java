@@ -1,0 +1,47 @@
+package io.groundwork.agent.query.handler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.LiveView;
+import io.groundwork.agent.node.SystemCommands;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskFreeTest {
+  @Test
+  void aLinkLeadsToTheFileSystemOfItsTarget(@TempDir Path directory) throws IOException {
+    String link =
+        Files.createSymbolicLink(directory.resolve("data"), Path.of("/proc/sys")).toString();
+    NodeQuery.DiskUsage query =
+        new NodeQuery.DiskUsage(List.of(link, directory + "/missing"), 60_000);
+
+    Answer answer = new DiskFree(new LiveView(), new SystemCommands()).answer(query);
+
+    assertThat(((Answer.Disks) answer).disks())
+        .singleElement()
+        .extracting(Answer.Disk::mountPoint)
+        .asString()
+        .startsWith("/proc");
+  }
+
+  @Test
+  void missingInodesAndBlanksInTheMountPointAreRead() {
+    CommandRunner df =
+        (limit, argv) ->
+            new CommandRunner.CommandResult(
+                0, "Used Avail Inodes IFree Mounted on\n  10    20      -     - /my disk\n");
+
+    assertThat(
+            new DiskFree(new LiveView(), df)
+                .answer(new NodeQuery.DiskUsage(List.of("/none"), 1000)))
+        .isEqualTo(
+            new Answer.Disks(List.of(new Answer.Disk("/none", "/my disk", 10, 20, 0, 0, false))));
+  }
+}

@@ -1,0 +1,118 @@
+package io.groundwork.controller.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.ForeignFiles;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Sysctl;
+import io.groundwork.controller.command.status.StatusOperation;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.engine.FakeComponent;
+import io.groundwork.controller.engine.FakeSession;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.history.RunLogs;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks what the commands make of the reports of hosts and running services. */
+@Timeout(60)
+class LiveChecksTest {
+  private static final Finding STORED =
+      new Finding("a", "values-in-force", Level.ERROR, "stored", "drift", "Remove it.", false);
+  private static final Resource CONFIGURATION = RunScenario.file("/etc/keeper");
+
+  private final RunScenario scenario = new RunScenario();
+  private final FakeComponent keeper = scenario.component("keeper", "keeper");
+  private final FakeSession node = scenario.host("a", "keeper");
+  private final Deque<Finding> answers = new ConcurrentLinkedDeque<>();
+
+  @TempDir Path runs;
+
+  @BeforeEach
+  void setUp() {
+    scenario.phase(keeper, "Configure", CONFIGURATION, new Sysctl("vm.swappiness", "1"));
+    keeper.liveChecks =
+        new LiveChecks() {
+          @Override
+          public void checkValues(NodeQueries nodeQueries, Findings findings) {
+            Optional.ofNullable(answers.poll()).ifPresent(findings::add);
+          }
+        };
+  }
+
+  private int run(String command) {
+    scenario.run(
+        switch (command) {
+          case "plan" -> new PlanCommand();
+          case "install" -> new InstallCommand();
+          case "verify" -> new VerifyCommand();
+          case "check" -> new CheckCommand();
+          default -> new StatusOperation(false, new RunLogs(runs));
+        });
+    return scenario.exit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plan", "install", "verify", "status"})
+  void aStoredSettingFailsEveryCommand(String command) {
+    answers.add(STORED);
+
+    assertThat(run(command)).isEqualTo(3);
+  }
+
+  @Test
+  void installAppliesTheInventoryBeforeItReportsAStoredSetting() {
+    node.differs(CONFIGURATION, "content");
+    answers.add(STORED);
+
+    assertThat(run("install")).isEqualTo(3);
+    assertThat(scenario.journal.lines()).contains("a apply file /etc/keeper");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 3"})
+  void aServiceThatDoesNotAnswerIsAskedAgainAndThenIsNotVerified(int silences, int exit) {
+    answers.addAll(
+        Collections.nCopies(silences, LiveChecks.noAnswer("a", "the values", "timeout")));
+
+    assertThat(run("verify")).isEqualTo(exit);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plan", "install"})
+  void filesOfOthersAreNamedBeforeTheyAreDeleted(String command) {
+    node.differs(CONFIGURATION, ForeignFiles.DELETES, "/opt/a.jar\n/opt/b.jar", "");
+
+    run(command);
+
+    assertThat(scenario.events(Finding.class))
+        .extracting(Finding::seen)
+        .contains("install deletes /opt/a.jar, /opt/b.jar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "plan", "install", "verify"})
+  void aKernelSettingThatIsLostAtTheNextBootIsAWarning(String command) {
+    node.sysctlOverrides = Map.of("vm.swappiness", "/etc/sysctl.conf sets 60");
+
+    assertThat(run(command)).isZero();
+    assertThat(scenario.events(Finding.class))
+        .extracting(Finding::seen)
+        .contains("vm.swappiness must be 1, but /etc/sysctl.conf sets 60");
+  }
+}
