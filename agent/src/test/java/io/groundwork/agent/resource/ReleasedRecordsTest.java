@@ -56,6 +56,8 @@ class ReleasedRecordsTest {
   void aResetRestoresWhatTheRecordsSay() throws IOException {
     LiveNode node = machine.node();
     RevertContext context = new RevertContext(RecordedResources.ALL, List.of(), false);
+    machine.put("/sys/module/br_netfilter/refcnt", "0\n");
+    machine.put("/dev/sda2", "");
     machine.commands.clear();
     for (int i = RecordedResources.ALL.size() - 1; i >= 0; i--) {
       for (Resource reverted : RecordedResources.ALL.get(i).revert(context)) {
@@ -75,10 +77,13 @@ class ReleasedRecordsTest {
         .startsWith("[always]");
     assertThat(machine.at("/sys/fs/selinux/enforce")).hasContent("0");
     assertThat(machine.at("/etc/selinux/config")).content().contains("SELINUX=permissive");
-    assertThat(machine.at("/var/lib/dpkg/status")).content().doesNotContain("kubelet", "nfs");
+    assertThat(machine.at("/var/lib/dpkg/status"))
+        .content()
+        .contains("kubelet\nStatus: deinstall", "nfs-common\nStatus: deinstall");
     assertThat(String.join("\n", machine.commands))
-        .contains("rmmod -- br_netfilter", "--remove-rich-rule", "zramswap.service")
+        .contains("rmmod -- br_netfilter", "--remove-rich-rule")
         .containsPattern("swapon .*/dev/sda2");
+    assertThat(machine.at("/etc/systemd/system/zramswap.service")).doesNotExist();
     assertThat(machine.at(RECORDS + "/before")).isEmptyDirectory();
   }
 
