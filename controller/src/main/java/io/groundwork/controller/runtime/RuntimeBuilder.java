@@ -52,7 +52,7 @@ final class RuntimeBuilder {
     Path image = into.resolve("image");
     Path probe = into.resolve("probe");
     RuntimeImage.delete(probe);
-    RuntimeImage.at(image).install(Program.PROBE, jar(Program.PROBE), probe);
+    RuntimeImage.withAgent(image).install(Program.PROBE, jar(Program.PROBE), probe);
     RuntimeRecord record = new RuntimeRecord(into);
     Bundle bundle = pack("probe", record.get("probe.digest"), probe, into);
     record.write(bundle);

@@ -3,6 +3,7 @@ package io.groundwork.controller.runtime;
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -59,25 +60,31 @@ final class RuntimeImage {
 
   /** Creates an image in a new directory. */
   static RuntimeImage create(RuntimeJdk jdk, Path home) throws IOException {
-    if (Files.exists(jdk.home().resolve("bin/jlink")) && runsHere(jdk.home())) {
+    boolean runsHere = runsHere(jdk.home());
+    if (runsHere && Files.exists(jdk.home().resolve("bin/jlink"))) {
       link(jdk, home);
     } else {
       copy(jdk, home);
     }
     stamp(home);
-    return at(home);
+    return new RuntimeImage(home, runsHere);
   }
 
-  /** Returns the image in a directory. */
-  static RuntimeImage at(Path home) {
-    return new RuntimeImage(home, runsHere(home));
+  /** Returns an image in which the agent is installed. */
+  static RuntimeImage withAgent(Path home) {
+    return new RuntimeImage(home, Files.exists(home.resolve(Program.AGENT.kind + ".jsa")));
   }
 
   /** Tries a JVM, which may be for another processor or a newer C library than this machine's. */
-  private static boolean runsHere(Path home) {
+  private static boolean runsHere(Path home) throws IOException {
+    if (home.equals(Path.of(System.getProperty("java.home")))) {
+      return true;
+    }
     try {
       JdkTools.run(home, List.of(home.resolve("bin/java").toString(), "-Xmx32m", "-version"));
       return true;
+    } catch (InterruptedIOException e) {
+      throw e;
     } catch (IOException | RuntimeBuildException e) {
       return false;
     }
@@ -192,7 +199,7 @@ final class RuntimeImage {
         return text;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
+        throw new InterruptedIOException("interrupted");
       } finally {
         process.destroyForcibly();
         RUNNING.remove(process);
