@@ -327,6 +327,8 @@
                     <argument>${project.build.directory}/dist</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.directory}/release</argument>
+                    <argument>${project.build.directory}/bundled</argument>
+                    <argument>${project.basedir}/../agent/probe/target/bundled</argument>
                   </arguments>
                 </configuration>
               </execution>
