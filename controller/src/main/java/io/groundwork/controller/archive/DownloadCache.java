@@ -22,10 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.cert.CertPathBuilderException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,7 @@ public final class DownloadCache {
   private static final long FIRST_WAIT_MILLIS = 200;
   private final Path directory;
   private final DownloadListener downloadListener;
+  private final HttpRequests requests;
   private final long firstWaitMillis;
 
   /** Thrown if a complete download has the wrong digest. Retrying does not help. */
@@ -51,10 +55,15 @@ public final class DownloadCache {
   }
 
   DownloadCache(Path directory, DownloadListener downloadListener) {
-    this(directory, downloadListener, FIRST_WAIT_MILLIS);
+    this(directory, downloadListener, HttpRequests.of(System.getenv()), FIRST_WAIT_MILLIS);
   }
 
-  DownloadCache(Path directory, DownloadListener downloadListener, long firstWaitMillis) {
+  DownloadCache(
+      Path directory,
+      DownloadListener downloadListener,
+      HttpRequests requests,
+      long firstWaitMillis) {
+    this.requests = requests;
     this.directory = directory;
     this.downloadListener = downloadListener;
     this.firstWaitMillis = firstWaitMillis;
@@ -144,14 +153,14 @@ public final class DownloadCache {
       throw new InvalidInputException(
           uri.toString(),
           HttpErrors.of(cause == null ? e : cause),
-          "Check the URL and this machine's network, or download the archive and set its path.");
+          "Check the URL and this machine's network (https_proxy, no_proxy), or download the archive and set its path.");
     }
   }
 
-  private static String text(URI uri, Path kept) throws IOException {
+  private String text(URI uri, Path kept) throws IOException {
     return Files.isRegularFile(kept)
         ? Files.readString(kept, StandardCharsets.ISO_8859_1)
-        : HttpRequests.text(uri, DigestFile.LONGEST);
+        : requests.text(uri, DigestFile.LONGEST);
   }
 
   private static Path keep(Path place, String text) throws IOException {
@@ -162,7 +171,8 @@ public final class DownloadCache {
   private void load(URI uri, ExpectedDigest digest, Path file) throws IOException {
     Path part = file.resolveSibling("part");
     String seen =
-        new ResumableDownload(uri, part, digest.kind(), name(uri), downloadListener).run();
+        new ResumableDownload(requests, uri, part, digest.kind(), name(uri), downloadListener)
+            .run();
     if (!seen.equals(digest.hex())) {
       Files.deleteIfExists(part);
       throw new WrongDigest(seen);
@@ -193,6 +203,14 @@ public final class DownloadCache {
       String said = String.valueOf(cause.getMessage());
       if (cause instanceof HttpRequests.Refused refused) {
         return refused.why();
+      }
+      if (cause instanceof HttpRequests.ProxyFailure) {
+        return said + ": " + of(Objects.requireNonNull(cause.getCause()));
+      }
+      if (Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+          .anyMatch(CertPathBuilderException.class::isInstance)) {
+        return "the server's certificate is from an authority that this machine does not trust; add"
+            + " it to the system's authorities, or name its file in SSL_CERT_FILE";
       }
       if (cause instanceof UnknownHostException) {
         return "the name " + said + " cannot be resolved on this machine";

@@ -2,12 +2,27 @@ package io.groundwork.controller.archive;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
 import java.net.URI;
+import java.net.URL;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
-/** Sends the HTTP requests that downloads need. */
+/**
+ * Sends the HTTP requests that downloads need, through the proxies and with the certificate
+ * authorities of this machine.
+ */
 final class HttpRequests {
   private static final int CONNECT_MILLIS = 10_000;
 
@@ -15,8 +30,31 @@ final class HttpRequests {
   private static final int READ_MILLIS = 30_000;
 
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int MAX_REDIRECTS = 20;
+  private static final Set<Integer> REDIRECTS = Set.of(300, 301, 302, 303, 307, 308);
+  private static final Pattern TUNNEL_REFUSED =
+      Pattern.compile("Proxy returns \"HTTP/\\S+ ((4\\d\\d)[^\"]*)");
 
-  private HttpRequests() {}
+  static {
+    // By default Java does not send a password to a proxy for https, although the user asked for
+    // it.
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+  }
+
+  private final ProxyVariables proxies;
+  private final SystemAuthorities authorities;
+  private @Nullable SSLSocketFactory tls;
+
+  HttpRequests(ProxyVariables proxies, SystemAuthorities authorities) {
+    this.proxies = proxies;
+    this.authorities = authorities;
+  }
+
+  static HttpRequests of(Map<String, String> environment) {
+    return new HttpRequests(
+        new ProxyVariables(environment),
+        new SystemAuthorities(environment, SystemAuthorities.BUNDLES));
+  }
 
   /** Thrown if the server refuses permanently. Retrying does not help. */
   static final class Refused extends IOException {
@@ -31,16 +69,89 @@ final class HttpRequests {
     }
   }
 
-  /** Creates a request without sending it. */
-  static HttpURLConnection open(URI uri) throws IOException {
-    URLConnection connection = uri.toURL().openConnection();
+  /** Thrown if a request through a proxy fails for a reason that may pass. */
+  static final class ProxyFailure extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    ProxyFailure(ProxyVariables.Choice proxy, IOException cause) {
+      super("through " + proxy, cause);
+    }
+  }
+
+  /**
+   * Sends a request and returns the response. Follows redirects itself, because each target may
+   * need another proxy, but never from https to http.
+   */
+  HttpURLConnection get(URI uri, Map<String, String> headers) throws IOException {
+    URL url = uri.toURL();
+    for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+      HttpURLConnection http = send(url, headers);
+      String location = http.getHeaderField("Location");
+      if (location == null || !REDIRECTS.contains(http.getResponseCode())) {
+        return http;
+      }
+      URL next = new URL(url, location);
+      if (!next.getProtocol().equals("https") && !next.getProtocol().equals(url.getProtocol())) {
+        return http;
+      }
+      http.disconnect();
+      url = next;
+    }
+    throw new Refused("the server redirected more than " + MAX_REDIRECTS + " times");
+  }
+
+  private HttpURLConnection send(URL url, Map<String, String> headers) throws IOException {
+    Optional<ProxyVariables.Choice> proxy = proxies.of(url);
+    HttpURLConnection http = open(url, proxy);
+    headers.forEach(http::setRequestProperty);
+    if (proxy.isEmpty()) {
+      http.getResponseCode();
+      return http;
+    }
+    try {
+      if (http.getResponseCode() != HttpURLConnection.HTTP_PROXY_AUTH) {
+        return http;
+      }
+    } catch (IOException e) {
+      Matcher refused = TUNNEL_REFUSED.matcher(String.valueOf(e.getMessage()));
+      if (!refused.find()) {
+        throw new ProxyFailure(proxy.get(), e);
+      }
+      if (Integer.parseInt(refused.group(2)) != HttpURLConnection.HTTP_PROXY_AUTH) {
+        throw new Refused(proxy.get() + " responded with " + refused.group(1));
+      }
+    }
+    throw new Refused(
+        proxy.get()
+            + (proxy.get().login() == null
+                ? " requires a login; write it as http://USER:PASSWORD@HOST:PORT"
+                : " rejected the user and password"));
+  }
+
+  private HttpURLConnection open(URL url, Optional<ProxyVariables.Choice> proxy)
+      throws IOException {
+    URLConnection connection =
+        proxy.isPresent() ? url.openConnection(proxy.get().proxy()) : url.openConnection();
     if (!(connection instanceof HttpURLConnection http)) {
       throw new Refused("only http and https URLs are supported");
     }
+    if (http instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(tls());
+    }
+    proxy.map(ProxyVariables.Choice::login).map(ProxyLogin::new).ifPresent(http::setAuthenticator);
+    http.setInstanceFollowRedirects(false);
     http.setConnectTimeout(CONNECT_MILLIS);
     http.setReadTimeout(READ_MILLIS);
     http.setRequestProperty("Accept-Encoding", "identity");
     return http;
+  }
+
+  /** Created only when needed, because most runs download nothing. */
+  private synchronized SSLSocketFactory tls() throws IOException {
+    if (tls == null) {
+      tls = authorities.socketFactory();
+    }
+    return tls;
   }
 
   /**
@@ -66,14 +177,32 @@ final class HttpRequests {
    *
    * @param longest the maximum number of bytes to read
    */
-  static String text(URI uri, int longest) throws IOException {
-    HttpURLConnection http = open(uri);
+  String text(URI uri, int longest) throws IOException {
+    HttpURLConnection http = get(uri, Map.of());
     if (http.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND) {
       return "";
     }
     int status = status(http);
     try (InputStream in = http.getInputStream()) {
       return status == 200 ? new String(in.readNBytes(longest), StandardCharsets.ISO_8859_1) : "";
+    }
+  }
+
+  /**
+   * Gives the password only to the proxy, and only once: Java would repeat a wrong one twenty
+   * times, which locks accounts.
+   */
+  private static final class ProxyLogin extends Authenticator {
+    private final PasswordAuthentication login;
+    private final AtomicBoolean given = new AtomicBoolean();
+
+    ProxyLogin(PasswordAuthentication login) {
+      this.login = login;
+    }
+
+    @Override
+    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+      return getRequestorType() == RequestorType.PROXY && !given.getAndSet(true) ? login : null;
     }
   }
 }

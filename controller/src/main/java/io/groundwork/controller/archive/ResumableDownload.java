@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.Map;
 
 /**
  * One attempt to download a file. Resumes an earlier attempt if the server confirms that the file
@@ -19,6 +20,7 @@ import java.util.HexFormat;
  */
 final class ResumableDownload {
   private static final int BUFFER = 1 << 17;
+  private final HttpRequests requests;
   private final URI uri;
   private final Path part;
   private final Path validator;
@@ -27,11 +29,13 @@ final class ResumableDownload {
   private final DownloadListener downloadListener;
 
   ResumableDownload(
+      HttpRequests requests,
       URI uri,
       Path part,
       ExpectedDigest.Kind kind,
       String name,
       DownloadListener downloadListener) {
+    this.requests = requests;
     this.uri = uri;
     this.part = part;
     this.validator = part.resolveSibling("part.validator");
@@ -49,11 +53,8 @@ final class ResumableDownload {
   String run() throws IOException {
     String same = Files.exists(validator) ? Files.readString(validator) : "";
     long existingBytes = same.isEmpty() || !Files.exists(part) ? 0 : Files.size(part);
-    HttpURLConnection http = HttpRequests.open(uri);
-    if (existingBytes > 0) {
-      http.setRequestProperty("Range", "bytes=" + existingBytes + "-");
-      http.setRequestProperty("If-Range", same);
-    }
+    Map<String, String> rest = Map.of("Range", "bytes=" + existingBytes + "-", "If-Range", same);
+    HttpURLConnection http = requests.get(uri, existingBytes > 0 ? rest : Map.of());
     int status = HttpRequests.status(http);
     if (status == HttpURLConnection.HTTP_PARTIAL && starts(http, existingBytes)) {
       digestPart();

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class DownloadCacheTest {
     server.createContext("/kafka.tgz.sha512", e -> sendText(e, digestFile));
     server.createContext("/kafka.tgz.sha256", e -> sendText(e, ""));
     server.start();
-    downloads = new DownloadCache(cache, DownloadListener.SILENT, 1);
+    downloads = new DownloadCache(cache, DownloadListener.SILENT, HttpRequests.of(Map.of()), 1);
   }
 
   @AfterEach
