@@ -19,7 +19,8 @@ final class ConnectionDeadline implements AutoCloseable {
         CLOCK.schedule(
             () -> {
               expired = true;
-              cut.run();
+              // In a thread of its own: a cut that has to wait must not delay other deadlines.
+              DaemonThread.start("ssh-cut", cut);
             },
             limit.toMillis(),
             TimeUnit.MILLISECONDS);

@@ -1,5 +1,7 @@
 package io.groundwork.controller.ssh;
 
+import com.hierynomus.sshj.key.KeyAlgorithm;
+import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.ssh.KnownHosts.Entry;
 import io.groundwork.controller.ssh.KnownHosts.HostKey;
@@ -8,33 +10,31 @@ import java.io.IOException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the key of a host against known_hosts. A known key is accepted; a changed or revoked key
- * is always refused. An unknown key is accepted only with accept-new, which adds it to the file.
+ * Checks the key of a host against known_hosts. A known key is accepted, and so is a valid
+ * certificate of a known authority. A changed or revoked key is always refused. An unknown key is
+ * accepted only with accept-new, which adds it to the file.
  */
 final class HostKeyCheck implements HostKeyVerifier {
   private final SshTarget sshTarget;
   private final HostKeys policy;
   private final KnownHosts known;
-  private final List<Entry> entries;
+  private final TrustedKeys trusted;
+  private volatile @Nullable HostKey accepted;
   private volatile @Nullable SessionException refusal;
 
   HostKeyCheck(SshTarget sshTarget, HostKeys policy, KnownHosts known) {
     this.sshTarget = sshTarget;
     this.policy = policy;
     this.known = known;
-    try {
-      this.entries = known.entriesFor(sshTarget.endpoint());
-    } catch (IOException e) {
-      throw new SessionException(
-          sshTarget.host(),
-          "host key",
-          "cannot read " + known.file() + ": " + e,
-          "Make the file readable, or set another one with ssh.known_hosts.");
-    }
+    this.trusted = TrustedKeys.of(sshTarget, known);
   }
 
   /** Returns why the key was refused, or null if it was not. */
@@ -42,15 +42,27 @@ final class HostKeyCheck implements HostKeyVerifier {
     return refusal;
   }
 
+  /** Returns the types to ask the host for: certificates only if an authority could verify one. */
+  List<Factory.Named<KeyAlgorithm>> keyTypes() {
+    List<Factory.Named<KeyAlgorithm>> types = new ArrayList<>();
+    if (!trusted.authorities().isEmpty()) {
+      types.addAll(SshAlgorithms.certificates());
+    }
+    types.addAll(SshAlgorithms.plainKeys());
+    return types;
+  }
+
+  /** Prefers the known types, so that a key still counts if its certificate does not. */
   @Override
   public List<String> findExistingAlgorithms(String hostname, int port) {
     List<String> algorithms = new ArrayList<>();
-    for (Entry entry : entries) {
-      if (entry.key().type().equals("ssh-rsa")) {
-        // An RSA key can sign with each of these. OpenSSH 8.8 and later support only the first two.
-        algorithms.addAll(List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa"));
-      } else {
-        algorithms.add(entry.key().type());
+    for (Entry entry : trusted.keys()) {
+      String type = entry.key().type();
+      for (String algorithm : type.equals("ssh-rsa") ? SshAlgorithms.RSA : List.of(type)) {
+        algorithms.add(algorithm);
+        if (!trusted.authorities().isEmpty()) {
+          algorithms.add(algorithm + SshAlgorithms.CERTIFICATE);
+        }
       }
     }
     return algorithms;
@@ -59,40 +71,66 @@ final class HostKeyCheck implements HostKeyVerifier {
   @Override
   public boolean verify(String hostname, int port, PublicKey publicKey) {
     HostKey presented = HostKey.of(publicKey);
-    Entry other = null;
-    boolean same = false;
-    for (Entry entry : entries) {
-      boolean equal = entry.key().blob().equals(presented.blob());
-      if (equal && entry.revoked()) {
-        refusal = revoked(entry);
-        return false;
-      }
-      same |= equal;
-      if (!equal && !entry.revoked()) {
-        other = betterMatch(other, entry, presented);
-      }
+    // A long connection exchanges keys again, perhaps after the certificate has expired.
+    if (presented.equals(accepted)) {
+      return true;
     }
-    if (!same) {
-      refusal = other != null ? changed(other, presented) : unknown(presented);
-    }
+    refusal =
+        publicKey instanceof Certificate<?> certificate
+            ? checkCertificate(certificate)
+            : checkKey(presented);
+    accepted = refusal == null ? presented : null;
     return refusal == null;
   }
 
-  private static Entry betterMatch(@Nullable Entry old, Entry candidate, HostKey presented) {
-    boolean sameType = candidate.key().type().equals(presented.type());
-    return old == null || sameType ? candidate : old;
+  private @Nullable SessionException checkCertificate(Certificate<?> presented) {
+    HostCertificate certificate = new HostCertificate(presented);
+    HostKey key = HostKey.of(presented.getKey());
+    for (HostKey each : List.of(key, HostKey.of(presented), certificate.authority())) {
+      Optional<SessionException> revoked = trusted.revocation(sshTarget, each);
+      if (revoked.isPresent()) {
+        return revoked.get();
+      }
+    }
+    Optional<Entry> authority = trusted.authority(certificate.authority());
+    if (authority.isEmpty() || trusted.knows(key)) {
+      return checkKey(key);
+    }
+    String name =
+        Objects.requireNonNullElse(sshTarget.hostKeySources().alias(), sshTarget.address());
+    return certificate
+        .fault(name.toLowerCase(Locale.ROOT))
+        .map(fault -> invalid(authority.get(), fault))
+        .orElse(null);
   }
 
-  private SessionException revoked(Entry entry) {
+  private @Nullable SessionException checkKey(HostKey presented) {
+    Optional<SessionException> revoked = trusted.revocation(sshTarget, presented);
+    if (revoked.isPresent() || trusted.knows(presented)) {
+      return revoked.orElse(null);
+    }
+    if (trusted.keys().isEmpty()) {
+      return unknown(presented);
+    }
+    Entry other =
+        trusted.keys().stream()
+            .filter(entry -> entry.key().type().equals(presented.type()))
+            .findFirst()
+            .orElse(trusted.keys().get(0));
+    return changed(other, presented);
+  }
+
+  private SessionException invalid(Entry authority, String fault) {
     return new SessionException(
         sshTarget.host(),
-        "host key revoked",
-        sshTarget.endpoint()
-            + " presented "
-            + entry.key().fingerprint()
-            + ", which is revoked in "
-            + at(entry),
-        "Find out why the key was revoked, and create a new host key.");
+        "host certificate invalid",
+        "the certificate of "
+            + sshTarget.endpoint()
+            + ", from the authority in "
+            + authority.place()
+            + ", "
+            + fault,
+        "Have a new host certificate issued, or set ssh.address to a name that this one has.");
   }
 
   private SessionException changed(Entry entry, HostKey presented) {
@@ -103,14 +141,14 @@ final class HostKeyCheck implements HostKeyVerifier {
             + " presented "
             + presented.fingerprint()
             + ", but "
-            + at(entry)
+            + entry.place()
             + " has "
             + entry.key().fingerprint(),
         sshTarget.bastion()
             ? "If the bastion was reinstalled, remove the old key with: ssh-keygen -R '"
-                + sshTarget.endpoint()
+                + sshTarget.hostKeyName()
                 + "' -f "
-                + known.file()
+                + entry.file()
                 + ". Otherwise, this may be a man-in-the-middle attack."
             : "If the machine was reinstalled, run groundwork rebuild --host "
                 + sshTarget.host()
@@ -130,10 +168,11 @@ final class HostKeyCheck implements HostKeyVerifier {
               + known.file(),
           "Compare it with the fingerprint on the host (ssh-keygen -lf"
               + " /etc/ssh/ssh_host_ed25519_key.pub), then add the key with ssh-keyscan, or set"
-              + " ssh.host_keys: accept-new.");
+              + " ssh.host_keys: accept-new. "
+              + sshTarget.configHint());
     }
     try {
-      known.add(sshTarget.endpoint(), presented);
+      known.add(sshTarget.hostKeyName(), presented);
       return null;
     } catch (IOException e) {
       return new SessionException(
@@ -142,9 +181,5 @@ final class HostKeyCheck implements HostKeyVerifier {
           "cannot add the key to " + known.file() + ": " + e,
           "Make the file writable, or set another one with ssh.known_hosts.");
     }
-  }
-
-  private String at(Entry entry) {
-    return "line " + entry.line() + " of " + known.file();
   }
 }

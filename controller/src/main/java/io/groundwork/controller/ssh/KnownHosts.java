@@ -34,21 +34,31 @@ final class KnownHosts {
     this.file = file;
   }
 
+  /** What a line says about its key. */
+  enum Marker {
+    NONE,
+    REVOKED,
+    AUTHORITY
+  }
+
   /**
    * A line about a host.
    *
    * @param line the line number, starting with 1
-   * @param revoked whether the line revokes the key
    */
-  record Entry(int line, boolean revoked, HostKey key) {}
+  record Entry(Path file, int line, Marker marker, HostKey key) {
+    String place() {
+      return "line " + line + " of " + file;
+    }
+  }
 
   Path file() {
     return file;
   }
 
   /**
-   * Returns the entries for an address, in the order of the file. Invalid lines and certificate
-   * authorities are skipped, as in OpenSSH.
+   * Returns the entries for an address, in the order of the file. Invalid lines are skipped, as in
+   * OpenSSH.
    *
    * @param place the address, or [address]:port if the port is not 22
    */
@@ -72,21 +82,27 @@ final class KnownHosts {
     return entries;
   }
 
-  private static void add(List<Entry> entries, int number, String line, String place) {
+  private void add(List<Entry> entries, int number, String line, String place) {
     StringTokenizer words = new StringTokenizer(line, " \t\r");
     if (words.countTokens() < 3 || line.startsWith("#")) {
       return;
     }
     String first = words.nextToken();
-    boolean revoked = first.equals("@revoked");
+    Marker marker =
+        switch (first) {
+          case "@revoked" -> Marker.REVOKED;
+          case "@cert-authority" -> Marker.AUTHORITY;
+          default -> Marker.NONE;
+        };
     if (first.startsWith("@")) {
-      if (!revoked || words.countTokens() < 3) {
+      if (marker == Marker.NONE || words.countTokens() < 3) {
         return;
       }
       first = words.nextToken();
     }
     if (HostPattern.matches(first, place)) {
-      entries.add(new Entry(number, revoked, new HostKey(words.nextToken(), words.nextToken())));
+      entries.add(
+          new Entry(file, number, marker, new HostKey(words.nextToken(), words.nextToken())));
     }
   }
 

@@ -11,8 +11,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import net.schmizz.sshj.common.IOUtils;
 
 /**
  * A client for a running ssh-agent that lists its keys and requests signatures. Uses a new
@@ -26,6 +28,8 @@ final class OpenSshAgentClient {
   private static final int SIGN_RESPONSE = 14;
   // OpenSSH's own limit for an agent message (AGENT_MAX_LEN).
   private static final int MAX_MESSAGE = 256 * 1024;
+  // Long enough to confirm the use of a key; a forwarded agent may never answer.
+  private static final Duration LIMIT = Duration.ofSeconds(60);
   private final Path socket;
 
   OpenSshAgentClient(Path socket) {
@@ -62,7 +66,9 @@ final class OpenSshAgentClient {
   }
 
   private DataInputStream ask(byte[] request, int expected) throws IOException {
-    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        ConnectionDeadline ignored =
+            new ConnectionDeadline(LIMIT, () -> IOUtils.closeQuietly(channel))) {
       channel.connect(UnixDomainSocketAddress.of(socket));
       ByteBuffer message = ByteBuffer.allocate(4 + request.length);
       message.putInt(request.length).put(request).flip();

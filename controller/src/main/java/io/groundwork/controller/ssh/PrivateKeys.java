@@ -6,28 +6,53 @@ import io.groundwork.inventory.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import net.schmizz.sshj.userauth.keyprovider.BaseFileKeyProvider;
-import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
-import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import net.schmizz.sshj.userauth.keyprovider.PKCS8KeyFile;
 import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.Resource;
 import org.jspecify.annotations.Nullable;
 
 /** Reads private key files. Each file is read and decrypted once for all hosts of a run. */
-final class PrivateKeys {
-  private final Map<Path, KeyProvider> read = new ConcurrentHashMap<>();
+public final class PrivateKeys {
+  private final Map<Attempt, Result> read = new ConcurrentHashMap<>();
 
-  /** Returns the key pair in the file. */
-  KeyProvider read(SshTarget sshTarget, Path file) {
-    KeyProvider known = read.get(file);
-    return known != null ? known : read.computeIfAbsent(file, f -> load(sshTarget, f));
+  private record Attempt(Path file, @Nullable Secret passphrase) {}
+
+  private sealed interface Result {}
+
+  private record Usable(KeyPair pair) implements Result {}
+
+  private record Unusable(String why, String nextStep) implements Result {}
+
+  PrivateKeys() {}
+
+  /** Checks whether the file is a key that can be used without a passphrase or an ssh-agent. */
+  public static boolean isUsableAlone(Path file) {
+    SshAlgorithms.registerProviders();
+    return load(new Attempt(file, null)) instanceof Usable;
   }
 
-  private static KeyProvider load(SshTarget sshTarget, Path file) {
-    Passphrase passphrase = new Passphrase(sshTarget.passphrase());
+  /**
+   * Returns the key pair in the file.
+   *
+   * @throws SessionException if the file cannot be read or decrypted
+   */
+  KeyPair read(SshTarget sshTarget, Path file) {
+    Attempt attempt = new Attempt(file, sshTarget.credentials().passphrase());
+    Result result = read.computeIfAbsent(attempt, PrivateKeys::load);
+    if (result instanceof Unusable unusable) {
+      String why = "cannot use the key " + file + ": " + unusable.why();
+      throw new SessionException(sshTarget.host(), "key", why, unusable.nextStep());
+    }
+    return ((Usable) result).pair();
+  }
+
+  private static Result load(Attempt attempt) {
+    Path file = attempt.file();
+    Passphrase passphrase = new Passphrase(attempt.passphrase());
     try {
       String text = Files.readString(file);
       BaseFileKeyProvider provider =
@@ -38,33 +63,27 @@ final class PrivateKeys {
         throw new IOException("it is encrypted in the old PEM format, which is not supported");
       }
       provider.init(text, null, passphrase);
-      return new KeyPairWrapper(provider.getPublic(), provider.getPrivate());
+      return new Usable(new KeyPair(provider.getPublic(), provider.getPrivate()));
     } catch (IOException | RuntimeException e) {
-      throw unusable(sshTarget, file, passphrase, e);
+      return unusable(file, passphrase, e);
     }
   }
 
-  private static SessionException unusable(
-      SshTarget sshTarget, Path file, Passphrase passphrase, Exception cause) {
-    String why = "cannot use the key " + file + ": ";
+  private static Unusable unusable(Path file, Passphrase passphrase, Exception cause) {
     if (!Files.isReadable(file)) {
-      return new SessionException(
-          sshTarget.host(),
-          "key",
-          why + (Files.exists(file) ? "it is not readable" : "the file does not exist"),
+      return new Unusable(
+          Files.exists(file) ? "it is not readable" : "the file does not exist",
           "Set ssh.key to the private key file.");
     }
-    if (passphrase.asked && sshTarget.passphrase() == null) {
-      return new SessionException(
-          sshTarget.host(),
-          "key",
-          why + "it has a passphrase",
-          "Set ssh.passphrase: \"${env:NAME}\", or use an ssh-agent with ssh.agent: true.");
+    if (passphrase.asked && passphrase.secret == null) {
+      return new Unusable(
+          "it has a passphrase",
+          "Add it to a running ssh-agent (ssh-add "
+              + file
+              + "), or set ssh.passphrase: \"${env:NAME}\".");
     }
-    return new SessionException(
-        sshTarget.host(),
-        "key",
-        why + reason(file, passphrase, cause),
+    return new Unusable(
+        reason(file, passphrase, cause),
         "Use a private key in OpenSSH or PEM format, with the passphrase that is set (in ASCII, if"
             + " the key is PKCS#8). To convert the key, run: ssh-keygen -p -f FILE.");
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import com.hierynomus.sshj.key.KeyAlgorithm;
 import com.hierynomus.sshj.key.KeyAlgorithms;
 import com.hierynomus.sshj.transport.cipher.BlockCiphers;
 import com.hierynomus.sshj.transport.cipher.GcmCiphers;
@@ -22,8 +23,11 @@ import java.util.List;
 import java.util.Map;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.ConfigImpl;
+import net.schmizz.sshj.common.Factory.Named;
+import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.common.SecurityUtils;
+import net.schmizz.sshj.signature.SignatureRSA;
 import net.schmizz.sshj.transport.compression.NoneCompression;
 import net.schmizz.sshj.transport.kex.Curve25519SHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
@@ -39,8 +43,14 @@ import org.slf4j.helpers.NOPLogger;
  * OpenSSH itself no longer offers.
  */
 final class SshAlgorithms extends ConfigImpl {
+  /** The end of the names of certificate types. */
+  static final String CERTIFICATE = "-cert-v01@openssh.com";
 
-  static {
+  /** An RSA key can sign with each of these. OpenSSH 8.8 and later support only the first two. */
+  static final List<String> RSA = List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
+
+  /** Sets up the providers that sshj needs for keys. Calling it again has no effect. */
+  static synchronized void registerProviders() {
     // Bouncy Castle is not needed: the JDK has X25519, Ed25519 and AES-GCM since version 15, and
     // loading another provider takes 100 ms.
     SecurityUtils.setRegisterBouncyCastle(false);
@@ -48,6 +58,7 @@ final class SshAlgorithms extends ConfigImpl {
   }
 
   SshAlgorithms() {
+    registerProviders();
     setLoggerFactory(new SilentLoggerFactory());
     setVersion("Groundwork");
     setRandomFactory(new SingletonRandomFactory(new JCERandom.Factory()));
@@ -64,15 +75,9 @@ final class SshAlgorithms extends ConfigImpl {
             DHGroups.Group14SHA256(),
             DHGroups.Group16SHA512(),
             new ExtInfoClientFactory()));
-    setKeyAlgorithms(
-        List.of(
-            KeyAlgorithms.EdDSA25519(),
-            KeyAlgorithms.ECDSASHANistp256(),
-            KeyAlgorithms.ECDSASHANistp384(),
-            KeyAlgorithms.ECDSASHANistp521(),
-            KeyAlgorithms.RSASHA512(),
-            KeyAlgorithms.RSASHA256(),
-            KeyAlgorithms.SSHRSA()));
+    setKeyAlgorithms(plainKeys());
+    // HostKeyCheck verifies them, so that a known key still counts if its certificate does not.
+    setVerifyHostKeyCertificates(false);
     setCipherFactories(
         List.of(
             GcmCiphers.AES128GCM(),
@@ -82,6 +87,30 @@ final class SshAlgorithms extends ConfigImpl {
     setMACFactories(
         List.of(
             Macs.HMACSHA2256Etm(), Macs.HMACSHA2512Etm(), Macs.HMACSHA2256(), Macs.HMACSHA2512()));
+  }
+
+  static List<Named<KeyAlgorithm>> plainKeys() {
+    return List.of(
+        KeyAlgorithms.EdDSA25519(),
+        KeyAlgorithms.ECDSASHANistp256(),
+        KeyAlgorithms.ECDSASHANistp384(),
+        KeyAlgorithms.ECDSASHANistp521(),
+        KeyAlgorithms.RSASHA512(),
+        KeyAlgorithms.RSASHA256(),
+        KeyAlgorithms.SSHRSA());
+  }
+
+  static List<Named<KeyAlgorithm>> certificates() {
+    return List.of(
+        KeyAlgorithms.EdDSA25519CertV01(),
+        KeyAlgorithms.ECDSASHANistp256CertV01(),
+        KeyAlgorithms.ECDSASHANistp384CertV01(),
+        KeyAlgorithms.ECDSASHANistp521CertV01(),
+        new KeyAlgorithms.Factory(
+            "rsa-sha2-512" + CERTIFICATE, new SignatureRSA.FactoryRSASHA512(), KeyType.RSA_CERT),
+        new KeyAlgorithms.Factory(
+            "rsa-sha2-256" + CERTIFICATE, new SignatureRSA.FactoryRSASHA256(), KeyType.RSA_CERT),
+        KeyAlgorithms.SSHRSACertV01());
   }
 
   /** Provides the JDK's EC key factory under the name ECDSA, which the SSH library requests. */

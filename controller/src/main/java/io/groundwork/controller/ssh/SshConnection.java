@@ -1,28 +1,23 @@
 package io.groundwork.controller.ssh;
 
-import io.groundwork.controller.session.SessionException;
-import io.groundwork.controller.ssh.Authentication.HomePath;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Host.Ssh;
 import io.groundwork.inventory.Host.Ssh.HostKeys;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.SocketFactory;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.connection.channel.direct.DirectConnection;
+import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.connection.channel.direct.PTYMode;
 import net.schmizz.sshj.connection.channel.direct.Session;
-import org.jspecify.annotations.Nullable;
+import net.schmizz.sshj.transport.TransportException;
 
-/** An authenticated SSH connection, through a bastion if the host has one. */
+/** An SSH connection with a host or a bastion. {@link SshDialer} opens it. */
 final class SshConnection implements AutoCloseable {
   // A lost peer is detected after three unanswered keep-alives, about 15 s.
   private static final int KEEP_ALIVE_SECONDS = 5;
@@ -44,7 +39,7 @@ final class SshConnection implements AutoCloseable {
       Ssh ssh = host.ssh();
       Duration timeout = Duration.ofSeconds(ssh.connectTimeout());
       return new SshOptions(
-          ssh.hostKeys(), new KnownHosts(HomePath.of(ssh.knownHosts())), timeout, timeout);
+          ssh.hostKeys(), new KnownHosts(SshTargets.path(ssh.knownHosts())), timeout, timeout);
     }
 
     /** Returns these options with a shorter limit for the TCP connection, if it is shorter. */
@@ -52,19 +47,30 @@ final class SshConnection implements AutoCloseable {
       Duration shorter = limit.compareTo(timeout) < 0 ? limit : timeout;
       return new SshOptions(policy, knownHosts, timeout, shorter);
     }
+
+    SshOptions withoutTcpTimeout() {
+      return withTcpTimeout(timeout);
+    }
   }
 
   private final SshTarget sshTarget;
-  private final SSHClient client;
-  private final @Nullable SshConnection bastion;
+  private final SshLink link;
+  private final SshAlgorithms algorithms = new SshAlgorithms();
+  private final LinkClient client = new LinkClient(algorithms);
   private final Set<CommandInput> inputs = ConcurrentHashMap.newKeySet();
+  private final Lock tunnelTurn = new ReentrantLock(true);
+  private volatile Runnable onClose = () -> {};
 
-  private SshConnection(SshTarget sshTarget, SSHClient client, @Nullable SshConnection bastion) {
+  SshConnection(SshTarget sshTarget, SshLink link) {
     this.sshTarget = sshTarget;
-    this.client = client;
-    this.bastion = bastion;
+    this.link = link;
     // Called before the library waits for pending writes.
     client.getTransport().setDisconnectListener((reason, message) -> stopWriting());
+    client.getConnection().setTimeoutMs(REPLY_MILLIS);
+    client.getConnection().setWindowSize(LOCAL_WINDOW);
+    KeepAliveRunner keepAlive = (KeepAliveRunner) client.getConnection().getKeepAlive();
+    keepAlive.setKeepAliveInterval(KEEP_ALIVE_SECONDS);
+    keepAlive.setMaxAliveCount(KEEP_ALIVE_MISSES);
   }
 
   SshTarget sshTarget() {
@@ -72,92 +78,33 @@ final class SshConnection implements AutoCloseable {
   }
 
   /**
-   * Connects and logs in within the time limit.
+   * Opens the link, exchanges keys and logs in.
    *
-   * @param bastion the connection to the bastion, which the new connection closes at its end; null
-   *     for none
-   * @throws SessionException whose message distinguishes unreachable, refused, host key and login
-   *     errors
+   * @throws SshLink.Dropped if another attempt may succeed
    */
-  static SshConnection open(
-      SshTarget sshTarget,
-      SshOptions sshOptions,
-      PrivateKeys privateKeys,
-      @Nullable SshConnection bastion) {
-    HostKeyCheck check = new HostKeyCheck(sshTarget, sshOptions.policy(), sshOptions.knownHosts());
-    SSHClient client = client(check, sshOptions);
-    SshConnection connection = new SshConnection(sshTarget, client, bastion);
-    try (ConnectionDeadline deadline =
-        new ConnectionDeadline(sshOptions.timeout(), connection::forceClose)) {
-      try {
-        connection.connect(sshOptions);
-        new Authentication(sshTarget, privateKeys).run(client);
-        client.getTransport().setTimeoutMs(REPLY_MILLIS);
-        return connection;
-      } catch (IOException e) {
-        SessionException refusal = check.refusal();
-        throw refusal != null
-            ? refusal
-            : SshErrors.connecting(sshTarget, sshOptions, e, deadline.expired());
-      }
-    } catch (RuntimeException e) {
-      connection.forceClose();
-      throw e;
-    }
-  }
-
-  /** Opens the connection to the host's bastion; returns null if it has none. */
-  static @Nullable SshConnection bastion(Host host, PrivateKeys privateKeys) {
-    Ssh.Bastion bastion = host.ssh().bastion();
-    return bastion == null
-        ? null
-        : open(SshTarget.of(host, bastion), SshOptions.of(host), privateKeys, null);
-  }
-
-  private static SSHClient client(HostKeyCheck check, SshOptions sshOptions) {
-    SSHClient client = new SSHClient(new SshAlgorithms());
-    client.addHostKeyVerifier(check);
-    client.getTransport().setTimeoutMs((int) sshOptions.timeout().toMillis());
-    client.getConnection().setTimeoutMs(REPLY_MILLIS);
-    client.getConnection().setWindowSize(LOCAL_WINDOW);
-    KeepAliveRunner keepAlive = (KeepAliveRunner) client.getConnection().getKeepAlive();
-    keepAlive.setKeepAliveInterval(KEEP_ALIVE_SECONDS);
-    keepAlive.setMaxAliveCount(KEEP_ALIVE_MISSES);
-    return client;
-  }
-
-  private void connect(SshOptions sshOptions) throws IOException {
-    connect(client, sshTarget, sshOptions, bastion);
-  }
-
-  /** Connects a client to the target and exchanges keys, without logging in. */
-  static void connect(
-      SSHClient client, SshTarget sshTarget, SshOptions sshOptions, @Nullable SshConnection bastion)
-      throws IOException {
+  void connect(SshDialer.Handshake handshake, Duration timeout) throws IOException {
+    algorithms.setKeyAlgorithms(handshake.hostKeyTypes());
+    client.addHostKeyVerifier(handshake.verifier());
+    client.getTransport().setTimeoutMs((int) timeout.toMillis());
+    link.open();
     try {
-      exchangeKeys(client, sshTarget, sshOptions, bastion);
+      client.start(link);
     } catch (IllegalStateException e) {
       // If the peer disconnects between two steps, sshj reports it as a programming error.
       throw new IOException(sshTarget.endpoint() + " closed the connection during its setup", e);
     }
+    handshake.login().run(client);
+    client.getTransport().setTimeoutMs(REPLY_MILLIS);
   }
 
-  private static void exchangeKeys(
-      SSHClient client, SshTarget sshTarget, SshOptions sshOptions, @Nullable SshConnection bastion)
-      throws IOException {
-    if (bastion != null) {
-      client.connectVia(BastionTunnel.open(bastion.client, sshTarget));
-      return;
-    }
-    Socket socket =
-        TcpConnector.connect(sshTarget.address(), sshTarget.port(), sshOptions.tcpTimeout());
-    client.setSocketFactory(new Connected(socket));
-    client.connect(sshTarget.address(), sshTarget.port());
+  /** Sets what to release when the connection is closed. It may be run more than once. */
+  void onClose(Runnable release) {
+    onClose = release;
   }
 
-  /** Opens a TCP connection from the sshd of this connection to another host. */
-  BastionTunnel tunnel(SshTarget target) throws IOException {
-    return BastionTunnel.open(client, target);
+  /** Returns a link from the sshd of this connection to another host; it is not open yet. */
+  SshLink tunnel(SshTarget target) {
+    return new BastionTunnel(client.getConnection(), target, tunnelTurn, this::forceClose);
   }
 
   /** Runs a command line, which sshd passes to the login shell. */
@@ -187,17 +134,12 @@ final class SshConnection implements AutoCloseable {
   /** Cuts the connection without a disconnect message. Threads that wait for it fail. */
   void forceClose() {
     stopWriting();
+    link.cut();
+    onClose.run();
     try {
-      Socket socket = client.getSocket();
-      if (socket != null) {
-        socket.close();
-      }
       client.getTransport().die(new IOException("cut"));
-    } catch (IOException | RuntimeException e) {
-      // Already closed.
-    }
-    if (bastion != null) {
-      bastion.forceClose();
+    } catch (RuntimeException e) {
+      // The link was never open.
     }
   }
 
@@ -209,72 +151,36 @@ final class SshConnection implements AutoCloseable {
     } catch (IOException e) {
       forceClose();
     }
-    if (bastion != null) {
-      bastion.close();
-    }
+    link.cut();
+    onClose.run();
   }
 
-  /** A socket factory that returns one already connected socket. */
-  private static final class Connected extends SocketFactory {
-    private final Socket socket;
+  /** A client of sshj that runs on a link instead of a socket of its own. */
+  private static final class LinkClient extends SSHClient {
+    // sshj resolves this name only to name its threads. Names behind a bastion may not resolve.
+    private static final String ANY_ADDRESS = "0.0.0.0";
+    private volatile boolean connected;
 
-    Connected(Socket socket) {
-      this.socket = socket;
+    LinkClient(SshAlgorithms algorithms) {
+      super(algorithms);
+    }
+
+    void start(SshLink link) throws IOException {
+      try {
+        trans.init(ANY_ADDRESS, DEFAULT_PORT, link.in(), link.out());
+      } catch (TransportException e) {
+        boolean answered =
+            e.getDisconnectReason() == DisconnectReason.PROTOCOL_VERSION_NOT_SUPPORTED;
+        throw answered ? e : link.endedEarly();
+      }
+      connected = true;
+      doKex();
+      conn.getKeepAlive().start();
     }
 
     @Override
-    public Socket createSocket() {
-      return socket;
-    }
-
-    @Override
-    public Socket createSocket(String host, int port) {
-      return socket;
-    }
-
-    @Override
-    public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-      return socket;
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port) {
-      return socket;
-    }
-
-    @Override
-    public Socket createSocket(InetAddress address, int port, InetAddress local, int localPort) {
-      return socket;
-    }
-  }
-
-  /**
-   * A TCP connection from a bastion to a host. Data that arrives after the end of the SSH session
-   * in it is dropped. sshj would treat data on a closed stream as an error, and end the whole
-   * connection with the bastion, including all other tunnels.
-   */
-  static final class BastionTunnel extends DirectConnection {
-    private final InputStream in =
-        new FilterInputStream(super.getInputStream()) {
-          @Override
-          public void close() {
-            // The bastion closes the channel when no more data is sent.
-          }
-        };
-
-    private BastionTunnel(SSHClient bastion, SshTarget target) {
-      super(bastion.getConnection(), target.address(), target.port());
-    }
-
-    static BastionTunnel open(SSHClient bastion, SshTarget target) throws IOException {
-      BastionTunnel tunnel = new BastionTunnel(bastion, target);
-      tunnel.open();
-      return tunnel;
-    }
-
-    @Override
-    public InputStream getInputStream() {
-      return in;
+    public boolean isConnected() {
+      return connected;
     }
   }
 }

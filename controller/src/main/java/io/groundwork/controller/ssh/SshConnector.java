@@ -21,7 +21,8 @@ public final class SshConnector implements Connector {
   private final RuntimeProvider runtimes;
   private final SessionFactory sessions;
   private final EventSink events;
-  private final PrivateKeys privateKeys = new PrivateKeys();
+  private final SshTargets targets = new SshTargets(System.getenv());
+  private final SshDialer dialer = new SshDialer();
   private final Duration startTimeout;
   private final Duration tcpTimeout;
 
@@ -90,8 +91,7 @@ public final class SshConnector implements Connector {
   private SshConnection connect(Host host) {
     SshConnection.SshOptions sshOptions =
         SshConnection.SshOptions.of(host).withTcpTimeout(tcpTimeout);
-    return SshConnection.open(
-        SshTarget.of(host), sshOptions, privateKeys, SshConnection.bastion(host, privateKeys));
+    return dialer.login(targets.of(host), sshOptions);
   }
 
   /** Creates the session with an agent that has just been started. */

@@ -33,22 +33,41 @@ final class SshErrors {
           sshTarget.host(),
           "connection refused",
           place + ": " + innermost(cause),
-          "Check that sshd is running on the host, and ssh.port in the inventory.");
+          "Check that sshd is running on the host, and ssh.port in the inventory. "
+              + sshTarget.configHint());
     }
     if (cause instanceof OpenFailException) {
       return unreachable(
           sshTarget, "the bastion could not reach " + place + ": " + innermost(cause));
     }
-    return new SessionException(
-        sshTarget.host(),
-        "ssh failed",
-        sshTarget.label() + ": " + innermost(cause),
+    if (cause instanceof ProxyCommandLink.Failed) {
+      return unreachable(sshTarget, place + ": " + innermost(cause));
+    }
+    String manually =
         "Test the connection manually: ssh -v -p "
             + sshTarget.port()
             + " "
             + sshTarget.user()
             + "@"
-            + sshTarget.address());
+            + sshTarget.address();
+    return new SessionException(
+        sshTarget.host(),
+        "ssh failed",
+        sshTarget.label() + ": " + innermost(cause),
+        sshTarget.configEntry() == null
+            ? manually + ". " + sshTarget.configHint()
+            : sshTarget.configHint());
+  }
+
+  /** Explains that every attempt ended before the sshd had sent its banner. */
+  static SessionException dropped(SshTarget sshTarget, SshLink.Dropped cause, int attempts) {
+    return new SessionException(
+        sshTarget.host(),
+        "connection dropped",
+        sshTarget.endpoint() + ": " + innermost(cause) + " (attempts: " + attempts + ")",
+        "Look for the reason in the log of its sshd: too many logins at once (MaxStartups), or a"
+            + " block of this machine (PerSourcePenalties, hosts.deny). "
+            + sshTarget.configHint());
   }
 
   private static SessionException unreachable(SshTarget sshTarget, String why) {
@@ -57,7 +76,8 @@ final class SshErrors {
         "unreachable",
         why,
         "Check that the machine is running, that its address and ssh.port in the inventory are"
-            + " correct, and that no firewall blocks the connection.");
+            + " correct, and that no firewall blocks the connection. "
+            + sshTarget.configHint());
   }
 
   /** Explains the loss of an open connection. */

@@ -6,7 +6,11 @@ import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.ssh.KnownHosts.Entry;
 import io.groundwork.controller.ssh.KnownHosts.HostKey;
+import io.groundwork.controller.ssh.SshDialer.Handshake;
+import io.groundwork.controller.ssh.SshDialer.Login;
+import io.groundwork.controller.ssh.SshDialer.Route;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Host.Ssh;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -14,7 +18,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import org.jspecify.annotations.Nullable;
@@ -28,34 +31,39 @@ public final class SshHostKeys implements HostKeys {
   public Comparison compare(Host host) {
     SshConnection.SshOptions sshOptions = SshConnection.SshOptions.of(host);
     SshTarget sshTarget = SshTarget.of(host);
-    List<HostKey> presented;
-    try (SshConnection bastion = SshConnection.bastion(host, new PrivateKeys())) {
-      presented = new HostKeyScan(sshTarget, sshOptions, bastion).keys();
+    SshDialer dialer = new SshDialer();
+    try (Route route = dialer.route(sshTarget, sshOptions)) {
+      List<HostKey> presented = new HostKeyScan(dialer, route).keys();
+      TrustedKeys trusted = TrustedKeys.of(sshTarget, sshOptions.knownHosts());
+      for (HostKey key : presented) {
+        Optional<SessionException> revoked = trusted.revocation(sshTarget, key);
+        if (revoked.isPresent()) {
+          throw revoked.get();
+        }
+      }
+      return new Comparison(
+          sshTarget.hostKeyName(),
+          sshOptions.knownHosts().file(),
+          keys(trusted.keys().stream().map(Entry::key).distinct().toList()),
+          keys(presented),
+          presented.stream().anyMatch(trusted::knows)
+              || (!trusted.authorities().isEmpty() && isCertified(dialer, route)));
     }
-    List<Entry> entries = entries(sshTarget, sshOptions.knownHosts());
-    List<Entry> revoked =
-        entries.stream().filter(e -> e.revoked() && presented.contains(e.key())).toList();
-    List<HostKey> known =
-        entries.stream().filter(e -> !e.revoked()).map(Entry::key).distinct().toList();
-    if (!revoked.isEmpty()) {
-      throw new SessionException(
-          host.name(),
-          "host key revoked",
-          sshTarget.endpoint()
-              + " presented "
-              + revoked.get(0).key().fingerprint()
-              + ", which is revoked in line "
-              + revoked.get(0).line()
-              + " of "
-              + sshOptions.knownHosts().file(),
-          "Find out why the key was revoked, and create a new host key.");
+  }
+
+  /** Checks whether a known authority vouches for the host, so that no key needs confirming. */
+  private static boolean isCertified(SshDialer dialer, Route route) {
+    HostKeyCheck check =
+        new HostKeyCheck(route.target(), Ssh.HostKeys.STRICT, route.options().knownHosts());
+    try {
+      dialer.connect(route, new Handshake(check.keyTypes(), check, Login.NONE)).close();
+      return true;
+    } catch (SessionException e) {
+      if (check.refusal() == null) {
+        throw e;
+      }
+      return false;
     }
-    return new Comparison(
-        sshTarget.endpoint(),
-        sshOptions.knownHosts().file(),
-        keys(known),
-        keys(presented),
-        presented.stream().anyMatch(known::contains));
   }
 
   @Override
@@ -63,25 +71,13 @@ public final class SshHostKeys implements HostKeys {
     KnownHosts known = SshConnection.SshOptions.of(host).knownHosts();
     try {
       return new KnownHostsChange(known, Clock.systemUTC())
-          .replace(SshTarget.of(host).endpoint(), new HostKey(key.type(), key.blob()));
+          .replace(SshTarget.of(host).hostKeyName(), new HostKey(key.type(), key.blob()));
     } catch (IOException e) {
       throw new SessionException(
           host.name(),
           "host key",
           "cannot replace the key in " + known.file() + ": " + e,
           "Make the file and its directory writable, or set another one with ssh.known_hosts.");
-    }
-  }
-
-  private static List<Entry> entries(SshTarget sshTarget, KnownHosts known) {
-    try {
-      return known.entriesFor(sshTarget.endpoint());
-    } catch (IOException e) {
-      throw new SessionException(
-          sshTarget.host(),
-          "host key",
-          "cannot read " + known.file() + ": " + e,
-          "Make the file readable, or set another one with ssh.known_hosts.");
     }
   }
 
@@ -102,15 +98,12 @@ public final class SshHostKeys implements HostKeys {
             List.of(KeyAlgorithms.ECDSASHANistp521()),
             List.of(KeyAlgorithms.RSASHA512(), KeyAlgorithms.RSASHA256(), KeyAlgorithms.SSHRSA()));
 
-    private final SshTarget sshTarget;
-    private final SshConnection.SshOptions sshOptions;
-    private final @Nullable SshConnection bastion;
+    private final SshDialer dialer;
+    private final Route route;
 
-    HostKeyScan(
-        SshTarget sshTarget, SshConnection.SshOptions sshOptions, @Nullable SshConnection bastion) {
-      this.sshTarget = sshTarget;
-      this.sshOptions = sshOptions;
-      this.bastion = bastion;
+    HostKeyScan(SshDialer dialer, Route route) {
+      this.dialer = dialer;
+      this.route = route;
     }
 
     /**
@@ -143,26 +136,11 @@ public final class SshHostKeys implements HostKeys {
      */
     private @Nullable SessionException requestKey(
         List<Factory.Named<KeyAlgorithm>> type, KeyRecorder keyRecorder) {
-      SshAlgorithms sshAlgorithms = new SshAlgorithms();
-      sshAlgorithms.setKeyAlgorithms(type);
-      SSHClient client = new SSHClient(sshAlgorithms);
-      client.addHostKeyVerifier(keyRecorder);
-      client.getTransport().setTimeoutMs((int) sshOptions.timeout().toMillis());
-      try (ConnectionDeadline deadline =
-          new ConnectionDeadline(
-              sshOptions.timeout(), () -> client.getTransport().die(new IOException("cut")))) {
-        try {
-          SshConnection.connect(client, sshTarget, sshOptions, bastion);
-          return null;
-        } catch (IOException e) {
-          return keyRecorder.taken != null
-              ? null
-              : SshErrors.connecting(sshTarget, sshOptions, e, deadline.expired());
-        } finally {
-          if (client.getTransport().isRunning()) {
-            client.getTransport().die(new IOException("the host key was received"));
-          }
-        }
+      try {
+        dialer.connect(route, new Handshake(type, keyRecorder, Login.NONE)).close();
+        return null;
+      } catch (SessionException e) {
+        return keyRecorder.taken != null ? null : e;
       }
     }
 

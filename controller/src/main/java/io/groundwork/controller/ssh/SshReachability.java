@@ -2,6 +2,8 @@ package io.groundwork.controller.ssh;
 
 import io.groundwork.controller.session.HostReachability;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.ssh.SshDialer.Route;
+import io.groundwork.controller.ssh.SshTarget.Proxy;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -24,16 +26,27 @@ public final class SshReachability implements HostReachability {
   public Optional<String> of(Host host) {
     SshConnection.SshOptions sshOptions = SshConnection.SshOptions.of(host);
     SshTarget sshTarget = SshTarget.of(host);
-    try (SshConnection bastion = SshConnection.bastion(host, new PrivateKeys())) {
-      return bastion == null
-          ? direct(sshTarget, sshOptions)
-          : through(bastion, sshTarget, sshOptions);
+    try (Route route = new SshDialer().route(sshTarget, sshOptions)) {
+      SshLink link = route.links().get();
+      try {
+        if (sshTarget.proxy() instanceof Proxy.None) {
+          return direct(link, sshTarget);
+        }
+        try (ConnectionDeadline deadline =
+            new ConnectionDeadline(sshOptions.timeout(), link::cut)) {
+          return sshTarget.proxy() instanceof Proxy.Jump
+              ? throughBastion(link, sshTarget, deadline)
+              : throughCommand(link, sshTarget);
+        }
+      } finally {
+        link.cut();
+      }
     }
   }
 
-  private static Optional<String> direct(SshTarget sshTarget, SshConnection.SshOptions sshOptions) {
+  private static Optional<String> direct(SshLink link, SshTarget sshTarget) {
     try {
-      TcpConnector.connect(sshTarget.address(), sshTarget.port(), sshOptions.timeout()).close();
+      link.open();
       return acceptsConnections(sshTarget);
     } catch (NoRouteToHostException | SocketTimeoutException e) {
       return Optional.empty();
@@ -44,21 +57,38 @@ public final class SshReachability implements HostReachability {
     }
   }
 
-  private static Optional<String> through(
-      SshConnection bastion, SshTarget sshTarget, SshConnection.SshOptions sshOptions) {
-    try (ConnectionDeadline deadline =
-        new ConnectionDeadline(sshOptions.timeout(), bastion::forceClose)) {
-      try {
-        bastion.tunnel(sshTarget).close();
-        return acceptsConnections(sshTarget);
-      } catch (OpenFailException e) {
-        return failed(sshTarget, e);
-      } catch (IOException e) {
-        if (deadline.expired()) {
-          return Optional.empty();
-        }
-        throw unknownError(sshTarget, e);
+  private static Optional<String> throughBastion(
+      SshLink link, SshTarget sshTarget, ConnectionDeadline deadline) {
+    try {
+      link.open();
+      return acceptsConnections(sshTarget);
+    } catch (OpenFailException e) {
+      return failed(sshTarget, e);
+    } catch (IOException e) {
+      if (deadline.expired()) {
+        return Optional.empty();
       }
+      throw unknownError(sshTarget, e);
+    }
+  }
+
+  /**
+   * The silence or the failure of a ProxyCommand may be that of the proxy. Only the report of
+   * {@code ssh -W} that the bastion could not connect says something about the host.
+   */
+  private static Optional<String> throughCommand(SshLink link, SshTarget sshTarget) {
+    try {
+      link.open();
+      if (link.in().read() >= 0) {
+        return acceptsConnections(sshTarget);
+      }
+      IOException ended = link.endedEarly();
+      if (says(ended, "open failed: connect failed")) {
+        return failed(sshTarget, ended);
+      }
+      throw ended;
+    } catch (IOException e) {
+      throw unknownError(sshTarget, e);
     }
   }
 

@@ -10,11 +10,11 @@ import io.groundwork.controller.ssh.KnownHosts.HostKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,7 @@ class PrivateKeysTest {
     for (String passphrase : passphrases) {
       Path file = keygen(type, format, passphrase);
 
-      KeyProvider key = new PrivateKeys().read(hop(passphrase), file);
+      KeyPair key = new PrivateKeys().read(hop(passphrase), file);
 
       String publicLine = Files.readString(Path.of(file + ".pub"));
       assertThat(publicLine).contains(HostKey.of(key.getPublic()).blob());

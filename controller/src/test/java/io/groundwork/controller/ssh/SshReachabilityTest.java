@@ -84,11 +84,8 @@ class SshReachabilityTest {
           catchThrowableOfType(
               SessionException.class,
               () ->
-                  SshConnection.open(
-                      SshTarget.of(silent),
-                      patient.withTcpTimeout(Duration.ofSeconds(1)),
-                      new PrivateKeys(),
-                      null));
+                  new SshDialer()
+                      .login(SshTarget.of(silent), patient.withTcpTimeout(Duration.ofSeconds(1))));
 
       assertThat(lost.why()).endsWith("did not answer within 1 s");
       assertThat(patient.withTcpTimeout(Duration.ofHours(1))).isEqualTo(patient);

@@ -1,6 +1,8 @@
 package io.groundwork.controller.ssh;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -12,23 +14,42 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Opens TCP connections within a time limit that includes the name lookup. */
-final class TcpConnector {
+/** A direct TCP connection, opened within a time limit that includes the name lookup. */
+final class TcpLink implements SshLink {
+  private final Socket socket = new Socket();
+  private final SshTarget sshTarget;
+  private final Duration limit;
 
-  private TcpConnector() {}
+  TcpLink(SshTarget sshTarget, Duration limit) {
+    this.sshTarget = sshTarget;
+    this.limit = limit;
+  }
 
-  static Socket connect(String address, int port, Duration limit) throws IOException {
+  @Override
+  public void open() throws IOException {
     long end = System.nanoTime() + limit.toNanos();
-    InetAddress resolved = resolve(address, limit);
+    InetAddress resolved = resolve(sshTarget.address(), limit);
     int left = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()));
-    Socket socket = new Socket();
+    socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    socket.connect(new InetSocketAddress(resolved, sshTarget.port()), left);
+  }
+
+  @Override
+  public InputStream in() throws IOException {
+    return socket.getInputStream();
+  }
+
+  @Override
+  public OutputStream out() throws IOException {
+    return socket.getOutputStream();
+  }
+
+  @Override
+  public void cut() {
     try {
-      socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      socket.connect(new InetSocketAddress(resolved, port), left);
-      return socket;
-    } catch (IOException e) {
       socket.close();
-      throw e;
+    } catch (IOException e) {
+      // The socket is unusable either way.
     }
   }
 
