@@ -42,7 +42,9 @@ final class InitCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "[USER@]HOST",
       arity = "0..*",
-      description = "Addresses or names of the machines, also as ranges. The default user is root.")
+      description =
+          "Addresses or names of the machines, also as ranges. The default user is root."
+              + " Aliases and users of ~/.ssh/config apply as in ssh.")
   private List<String> hosts = new ArrayList<>();
 
   @Option(

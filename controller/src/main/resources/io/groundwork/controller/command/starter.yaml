@@ -12,6 +12,7 @@ ssh:
   user: <user>                       # root, or a user with sudo rights
   key: ~/.ssh/id_ed25519             # or: password: "${env:SSH_PASSWORD}", or: agent: true
   host_keys: strict                  # accepts only keys in known_hosts; accept-new also accepts unknown keys
+  # config: ~/.ssh/config            # uses the aliases, users, keys and jump hosts that ssh uses
 # sudo: {password: "${env:SUDO_PASSWORD}"}   # only if sudo asks for a password
 
 # Archives: a path, a file: URL or an https: URL. Add the sha512 (or sha256) digest that the publisher

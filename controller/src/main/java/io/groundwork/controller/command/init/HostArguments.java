@@ -8,14 +8,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The machines that a user names for a new inventory: {@code root@10.0.0.11-13}, {@code
  * k[01-03].example.com}, single addresses or names.
  *
- * @param user login user
+ * @param user login user; null if no argument names one
  */
-record HostArguments(String user, List<HostArgument> hosts) {
+record HostArguments(@Nullable String user, List<HostArgument> hosts) {
 
   /**
    * One or more machines that are written as one block.
@@ -23,8 +25,24 @@ record HostArguments(String user, List<HostArgument> hosts) {
    * @param name the common name, without numbers
    * @param numbers at the end of the names; empty for a single name as the user wrote it
    * @param address may be a range
+   * @param alias the name under which ssh knows a single host, if the inventory must say it
    */
-  record HostArgument(String name, List<String> numbers, String address) {
+  record HostArgument(String name, List<String> numbers, String address, @Nullable String alias) {
+    HostArgument(String name, List<String> numbers, String address) {
+      this(name, numbers, address, null);
+    }
+
+    /** Returns one block for each machine. */
+    List<HostArgument> singles() {
+      NumberRange range = NumberRange.parse(address);
+      if (range == null) {
+        return List.of(this);
+      }
+      return IntStream.range(0, numbers.size())
+          .mapToObj(i -> new HostArgument(name, List.of(numbers.get(i)), range.texts().get(i)))
+          .toList();
+    }
+
     int count() {
       return Math.max(1, numbers.size());
     }
@@ -78,7 +96,8 @@ record HostArguments(String user, List<HostArgument> hosts) {
           "different login users: " + String.join(", ", users),
           "Give all hosts with the same user. Set others in the file, with ssh: {user: …}.");
     }
-    return new HostArguments(users.iterator().next(), hosts);
+    boolean named = arguments.stream().anyMatch(argument -> argument.contains("@"));
+    return new HostArguments(named ? users.iterator().next() : null, hosts);
   }
 
   /**

@@ -50,14 +50,23 @@ public final class StarterInventory {
   public static String text(
       Collection<ComponentSchema> components, List<String> hosts, List<String> roles, Path archives)
       throws IOException {
+    return text(components, hosts, roles, archives, StarterLogin.ofThisUser());
+  }
+
+  static String text(
+      Collection<ComponentSchema> components,
+      List<String> hosts,
+      List<String> roles,
+      Path archives,
+      StarterLogin starterLogin)
+      throws IOException {
     StarterInventory starter = new StarterInventory(components, roles);
-    HostArguments arguments = HostArguments.parse(hosts);
+    StarterLogin.Login login = starterLogin.of(HostArguments.parse(hosts));
     return """
         # The inventory. %s describes all settings.
         cluster: lab
 
         ssh:
-          user: %s
           %s
           host_keys: accept-new   # trusts new machines; strict: only known_hosts
 
@@ -68,26 +77,15 @@ public final class StarterInventory {
         %s"""
         .formatted(
             documentation(),
-            YamlText.quotedIfNeeded(arguments.user()),
-            login(),
+            String.join("\n  ", login.settings()),
             starter.components(new StarterArchives(archives)),
-            starter.hosts(arguments.hosts()));
+            starter.hosts(login.hosts()));
   }
 
   /** Returns the path of the documentation: installed packages bring it, too. */
   private static String documentation() {
     Path installed = Path.of(System.getProperty("groundwork.home", ""), "docs", "inventory.md");
     return Files.exists(installed) ? installed.toString() : "docs/inventory.md";
-  }
-
-  /** Returns the setting for the key that ssh would use. */
-  private static String login() {
-    for (String name : List.of("id_ed25519", "id_ecdsa", "id_rsa")) {
-      if (Files.exists(Path.of(System.getProperty("user.home"), ".ssh", name))) {
-        return "key: ~/.ssh/" + name;
-      }
-    }
-    return System.getenv("SSH_AUTH_SOCK") == null ? "key: ~/.ssh/id_ed25519" : "agent: true";
   }
 
   private String components(StarterArchives archives) throws IOException {
@@ -139,6 +137,9 @@ public final class StarterInventory {
       int members = Math.min(missing, host.count());
       boolean all = members == host.count();
       String address = "address: " + YamlText.quoted(host.address());
+      if (host.alias() != null) {
+        address += ", ssh: {address: " + YamlText.quoted(host.alias()) + "}";
+      }
       String ids = host.count() == 1 ? ids(host, all ? roles : others, position) : "";
       text.append(line(host.first(host.count()), address, all ? roles : others, ids));
       if (!all && members > 0 && !quorums.isEmpty()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.ssh.OpenSshTools;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -25,9 +26,11 @@ class StarterInventoryTest {
   private static final List<String> KAFKA = List.of("kafka", "kafka-controller");
 
   @TempDir private Path folder;
+  private boolean agentRuns;
 
   private String text(List<String> roles, String... hosts) throws IOException {
-    return StarterInventory.text(COMPONENTS, List.of(hosts), roles, folder);
+    return StarterInventory.text(
+        COMPONENTS, List.of(hosts), roles, folder, new StarterLogin(folder, agentRuns));
   }
 
   /** Returns the inventory, which must be valid. */
@@ -98,6 +101,85 @@ class StarterInventoryTest {
   @Test
   void settingsThatOnlyTheUserKnowsAreMarked() throws IOException {
     assertThat(text(List.of("kubeadm"), "10.0.0.1")).contains("    version: \"<Kubernetes version");
+  }
+
+  @Test
+  void theAgentIsAskedForAKeyWithAPassphrase() throws Exception {
+    try (OpenSshTools tools = new OpenSshTools(folder)) {
+      Path key = tools.key("id_ecdsa", "ecdsa", "");
+      assertThat(text(KAFKA, "a")).contains("  key: ~/.ssh/id_ecdsa\n").doesNotContain("agent");
+
+      tools.lock(key);
+      assertThat(text(KAFKA, "a")).contains("  key: ~/.ssh/id_ecdsa\n  agent: true\n");
+
+      tools.key("id_ed25519");
+      Host.Ssh several = read(KAFKA, "10.0.0.1").hosts().get("node1").ssh();
+      assertThat(several.key()).isNull();
+      assertThat(several.agent()).isFalse();
+    }
+  }
+
+  @Test
+  void withoutKeyFilesARunningAgentIsUsed() throws IOException {
+    agentRuns = true;
+
+    assertThat(text(KAFKA, "a")).contains("  user: root\n  agent: true\n");
+  }
+
+  @Test
+  void aliasesOfTheSshConfigGetTheirRealAddresses() throws IOException {
+    Files.writeString(
+        folder.resolve("config"),
+        """
+        Host k1
+          HostName 10.0.0.1
+        Host k2
+          HostName 10.0.0.2
+        Host k3.prod
+          HostName 10.0.0.3
+        Host k*
+          User ops
+        """);
+
+    Inventory inventory = read(KAFKA, "k[1-2]", "k3.prod");
+
+    assertThat(inventory.with("kafka-controller"))
+        .extracting(h -> h.name() + " " + h.address() + " " + h.ssh().address())
+        .containsExactly("k1 10.0.0.1 null", "k2 10.0.0.2 null", "k3 10.0.0.3 k3.prod");
+    Host.Ssh ssh = inventory.hosts().get("k1").ssh();
+    assertThat(ssh.config()).isEqualTo("~/.ssh/config");
+    assertThat(ssh.user()).isNull();
+    assertThat(ssh.key()).isNull();
+    assertThat(text(KAFKA, "admin@k1")).contains("  user: admin\n");
+    assertThat(text(KAFKA, "10.9.0.1")).doesNotContain("config");
+  }
+
+  @Test
+  void aNewNameDoesNotSelectTheEntryOfAnotherMachine() throws IOException {
+    Files.writeString(
+        folder.resolve("config"), "Host node2\n HostName 192.0.2.7\nHost *\n IdentityFile ~/k\n");
+
+    Host.Ssh ssh = read(KAFKA, "10.0.0.1-3").hosts().get("node2").ssh();
+
+    assertThat(ssh.config()).isNotNull();
+    assertThat(ssh.address()).isEqualTo("10.0.0.2");
+    assertThat(ssh.user()).isEqualTo("root");
+  }
+
+  @Test
+  void aForwardedPortLeavesTheAddressToTheUser() throws IOException {
+    Files.writeString(folder.resolve("config"), "Host vm*\n HostName 127.0.0.1\n");
+
+    assertThat(text(KAFKA, "vm1", "vm2"))
+        .contains("vm2: {address: \"<the address for other", "ssh: {address: \"vm2\"}");
+  }
+
+  @Test
+  void aBrokenSshConfigIsNamedAndLeftOut() throws IOException {
+    Files.writeString(folder.resolve("config"), "Hots k1\n");
+
+    assertThat(text(KAFKA, "k1")).contains("  # config: ~/.ssh/config cannot be used: ", "line 1");
+    assertThat(read(KAFKA, "10.0.0.1").hosts().get("node1").ssh().config()).isNull();
   }
 
   @Test
