@@ -47,6 +47,9 @@ final class LastStartJournal {
   /** Warnings about a lasting problem, such as a peer that is down, repeat within this time. */
   private static final Duration RECENT_WARNING = Duration.ofSeconds(10);
 
+  /** Programs that report no success count as started after this time. */
+  private static final Duration LONGEST_START = Duration.ofMinutes(10);
+
   private static final int MOST = 100 * 1024;
 
   private Start latest = new Start(true);
@@ -114,9 +117,13 @@ final class LastStartJournal {
 
   /** Returns the lines that are still current for a service that runs with its port open. */
   static String ofRunning(String journal, Instant now) {
+    Start latest = new LastStartJournal(journal).latest;
+    if (!latest.hasSucceeded && !latest.lines.get(0).time().isBefore(now.minus(LONGEST_START))) {
+      return latest.failure(); // A ZooKeeper member opens its port before it has joined.
+    }
     List<Line> current = new ArrayList<>();
     Duration age = RECENT_ERROR;
-    for (Line line : new LastStartJournal(journal).latest.lines) {
+    for (Line line : latest.lines) {
       Matcher level = LEVEL.matcher(line.text());
       if (level.lookingAt()) {
         age = level.group("error") == null ? RECENT_WARNING : RECENT_ERROR;

@@ -111,6 +111,14 @@ class LastStartJournalTest {
   }
 
   @Test
+  void allLinesOfAMemberThatHasNotJoinedYetCount() {
+    assertThat(
+            LastStartJournal.ofRunning(
+                start("WARN Cannot open channel"), Instant.parse("2026-11-21T09:01:30Z")))
+        .contains("Cannot open channel");
+  }
+
+  @Test
   void theFirstErrorOutlastsALongLog() {
     String journal = start("ERROR first") + kafka("INFO " + "x".repeat(500)).repeat(1000);
 

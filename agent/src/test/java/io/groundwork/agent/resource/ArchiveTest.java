@@ -202,6 +202,20 @@ class ArchiveTest {
     assertThat(deleted(archive(Tarball.valid().gzipped()))).containsExactly("/opt/tool/1.0/theirs");
   }
 
+  @Test
+  void aRecordWithAListOfFormatOneIsRead() throws IOException {
+    for (String name : List.of("lib/a.jar", "lib/own.jar")) {
+      machine.put("/opt/tool/1.0/" + name, "jar");
+      Files.setLastModifiedTime(machine.at("/opt/tool/1.0/" + name), FileTime.fromMillis(7000));
+    }
+    machine.put(
+        "/var/lib/groundwork/archives/opt-tool-1.0",
+        "sha512:aa strip 1\n2 3 f1\nfiles 1\n3 7000 lib/a.jar\n");
+
+    assertThat(deleted(archive(Tarball.valid().gzipped())))
+        .containsExactly("/opt/tool/1.0/lib/own.jar");
+  }
+
   /** Version 1.0.0 wrote only the source and the fingerprint. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -145,7 +145,7 @@ public final class InstallCommand extends HostCommand {
       }
       plan.report(context, false);
       new PhaseScheduler(context, gateRunner).apply(plan);
-      liveChecks.begin(plan.phaseList(), preflight.refreshFacts(planContext)).finish(true);
+      liveChecks.checkAfterChange(plan);
     } else {
       plan.report(context, false);
       plan.markUnchanged(context);

@@ -73,6 +73,7 @@ public final class RestartCommand extends HostCommand {
       return;
     }
     new PhaseScheduler(context, context.gateRunner(plans.install().phaseList())).apply(plan);
+    new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, plan.planContext());
   }
 

@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
@@ -59,6 +60,7 @@ public final class StartCommand extends HostCommand {
       new LiveVerification(gateRunner)
           .requireOpen(plan.phaseList(), planContext, context.hostOutcomes());
     }
+    new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, planContext);
   }
 }

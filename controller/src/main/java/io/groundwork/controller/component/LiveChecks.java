@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A finding that {@code install} fixes ({@link Finding#fixedByInstall}) is expected while a
  * change is pending or a service starts. Once the hosts match the inventory and all gates pass, the
- * engine turns it into an error.
+ * engine turns such a warning into an error.
  */
 public interface LiveChecks {
   /** No checks. */

@@ -105,6 +105,11 @@ public final class LiveCheckRunner {
     return new PendingChecks(planContext, checks);
   }
 
+  /** Runs all checks of the running services, after a run has passed its gates. */
+  public void checkAfterChange(ClusterPlan plan) {
+    begin(plan.phaseList(), new Preflight(context).refreshFacts(plan.planContext())).finish(true);
+  }
+
   /** Checks that have begun. */
   public final class PendingChecks {
     private final PlanContext planContext;
@@ -127,7 +132,9 @@ public final class LiveCheckRunner {
         // A service may have been starting when it was asked.
         PlanContext now = new Preflight(context).refreshFacts(planContext);
         for (Component component : context.runInputs().components().values()) {
-          ask(now, component).forEach(finding -> report(asError(finding)));
+          ask(now, component).stream()
+              .filter(finding -> !isDriftOfResource(finding))
+              .forEach(finding -> report(asError(finding)));
         }
       }
       List<Finding> errors =
@@ -139,6 +146,11 @@ public final class LiveCheckRunner {
                 error.host() == null ? planContext.facts().keySet() : Set.of(error.host()));
       }
     }
+  }
+
+  /** Its resource reports it, unless --limit or --only has left that out. */
+  private static boolean isDriftOfResource(Finding finding) {
+    return finding.fixedByInstall() && finding.level() == Level.ERROR;
   }
 
   private static Finding asError(Finding f) {

@@ -16,7 +16,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   @Override
   public void checkStart(
       Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
-    ClassesFound.of(planContext, component, host)
+    PropertyClasses.gate(planContext, component, host)
         .ifPresent(classes -> classes.report(nodeQueries, deleted, findings));
   }
 

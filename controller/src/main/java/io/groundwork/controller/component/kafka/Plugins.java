@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.ClassesFound;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.HostRequirements;
@@ -144,7 +145,7 @@ public record Plugins(List<ProgramFile> jars) {
       if (!own.isEmpty()) {
         resources.put(host.name(), own);
       }
-      ClassesFound.of(planContext, component, host)
+      PropertyClasses.gate(planContext, component, host)
           .filter(ClassesFound::isCertain)
           .ifPresent(gates::add);
     }

@@ -1,7 +1,12 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.controller.component.ClassesFound;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.UnitDropIns;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -18,6 +23,26 @@ final class PropertyClasses {
   private static final String REMOTE = "remote.log.";
 
   private PropertyClasses() {}
+
+  /** Returns the gate of a broker or controller; empty if its properties name no class. */
+  static Optional<ClassesFound> gate(PlanContext planContext, String component, Host host) {
+    KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
+    boolean isBroker = component.equals(Broker.NAME);
+    Map<String, String> classes =
+        of(isBroker ? kafka.properties() : Controllers.settings(host).properties());
+    if (classes.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> options = isBroker ? kafka.jvmOptions() : Controllers.settings(host).jvmOptions();
+    return Optional.of(
+        new ClassesFound(
+            component,
+            host.name(),
+            ClassesFound.classPath(Plugins.classPath(planContext, kafka), options),
+            classes,
+            !UnitDropIns.exist(planContext.facts(host), component + ".service"),
+            "Add the jar with the class to kafka.plugins, or correct the property."));
+  }
 
   /** Returns the name of each class, with the property that names it. */
   static Map<String, String> of(Map<String, String> properties) {

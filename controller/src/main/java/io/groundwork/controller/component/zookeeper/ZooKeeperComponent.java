@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
@@ -52,7 +53,7 @@ public final class ZooKeeperComponent implements ClusteredComponent {
     List<String> data = MemberData.directories(host);
     return new HostRequirements()
         .archive(archive(host))
-        .data(List.of(ZooKeeper.settings(host).dataDir()))
+        .data(data)
         .heap(ZooKeeper.settings(host).heap().bytes())
         .properties(ZooKeeper.settings(host).properties())
         .waivers(List.of(PathFileSystem.DATA_PLACE))
@@ -99,6 +100,11 @@ public final class ZooKeeperComponent implements ClusteredComponent {
               EncryptionChange.of(planContext, ensemble).check(findings);
               new MemberAddressChange(planContext, ensemble).check(findings);
             });
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return new ZooKeeperLiveChecks(planContext);
   }
 
   @Override

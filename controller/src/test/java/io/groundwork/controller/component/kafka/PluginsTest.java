@@ -65,15 +65,15 @@ class PluginsTest {
   }
 
   @Test
-  void whatIsNoSingleJarWithADigestIsRefused() {
+  void whatIsNoSingleJarWithOneDigestIsRefused() {
     PluginSettings jar = new PluginSettings("/a.jar", null, null);
 
     assertThat(Plugins.validate(List.of(jar))).isNull();
     assertThat(Plugins.validate(List.of(jar, jar)).message()).contains("twice");
     assertThat(Plugins.validate(List.of(new PluginSettings("/a.zip", null, null))).message())
         .contains("not a jar");
-    assertThat(Plugins.validate(List.of(new PluginSettings("/a.jar", "ab", null))).message())
-        .contains("not a valid digest");
+    assertThat(Plugins.validate(List.of(new PluginSettings("/a.jar", "ab", "cd"))).message())
+        .contains("both sha512 and sha256");
   }
 
   @Test
