@@ -22,6 +22,7 @@ final class KafkaAdmins {
   private final Map<Admin, Set<Thread>> users = new HashMap<>();
 
   private final Executor closer;
+  private long keyVersion;
 
   KafkaAdmins() {
     this(KafkaAdmins::inBackground);
@@ -42,6 +43,7 @@ final class KafkaAdmins {
 
   /** Returns the client for a cluster's brokers, given as host:port, separated by commas. */
   synchronized Admin ofBrokers(String brokers) {
+    forgetIfKeyChanged();
     return use(
         clients.computeIfAbsent(
             brokers, servers -> Admin.create(KafkaClientProperties.sharedAdmin(servers, ""))));
@@ -49,10 +51,20 @@ final class KafkaAdmins {
 
   /** Returns the client for a cluster's controllers; it works while no broker runs. */
   synchronized Admin ofControllers(String controllers) {
+    forgetIfKeyChanged();
     return use(
         clients.computeIfAbsent(
             "controllers " + controllers,
             servers -> Admin.create(KafkaClientProperties.sharedAdmin("", controllers))));
+  }
+
+  /** A client keeps the key that it was created with, which members may soon refuse. */
+  private void forgetIfKeyChanged() {
+    long present = KafkaClientProperties.keyVersion();
+    if (present != keyVersion) {
+      keyVersion = present;
+      forgetAll();
+    }
   }
 
   private Admin use(Admin admin) {

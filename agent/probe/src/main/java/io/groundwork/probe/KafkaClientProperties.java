@@ -117,13 +117,21 @@ final class KafkaClientProperties {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
+  /** Returns a number that changes when the host gets another key. */
+  static long keyVersion() {
+    return Path.of(certificateDirectory(), "host.pem").toFile().lastModified();
+  }
+
+  private static String certificateDirectory() {
+    return DIRECTORIES.stream()
+        .filter(each -> Files.exists(Path.of(each, "host.pem")))
+        .findFirst()
+        .orElse(DIRECTORIES.get(0));
+  }
+
   /** Uses the certificate of this host, with which its own service proves who it is. */
   private static void addCertificates(Map<String, Object> settings) {
-    String directory =
-        DIRECTORIES.stream()
-            .filter(each -> Files.exists(Path.of(each, "host.pem")))
-            .findFirst()
-            .orElse(DIRECTORIES.get(0));
+    String directory = certificateDirectory();
     settings.put("security.protocol", "SSL");
     settings.put("ssl.keystore.type", "PEM");
     settings.put("ssl.keystore.location", directory + "/host.pem");

@@ -49,7 +49,7 @@ public sealed interface NodeQuery
   interface ReadOnly {}
 
   /** Opens a TCP connection from this node. Answered with an empty {@link Answer.Text}. */
-  record Connect(String host, int port, int timeoutMillis) implements NodeQuery {}
+  record Connect(String host, int port, int timeoutMillis) implements NodeQuery, ReadOnly {}
 
   /**
    * Begins a TLS connection from this node. Answered with {@link Answer.Tree}: the SHA-256 of the

@@ -76,8 +76,15 @@ public record KafkaCertificate(
       return Drift.NONE;
     }
     Map<String, String> seen = seen(machine);
-    // A port that does not answer yet belongs to a process that starts, with the new files.
-    return seen.isEmpty() ? Drift.NONE : compare(seen);
+    if (seen.isEmpty()) {
+      // A closed port belongs to a process that starts, with the new files. One that is only slow
+      // may still accept retired keys.
+      if (!(machine.ask(new NodeQuery.Connect(host, port, MILLIS)) instanceof Answer.Text)) {
+        return Drift.NONE;
+      }
+      seen = seen(machine);
+    }
+    return compare(seen);
   }
 
   /** Returns what the process shows; empty if it does not answer. */

@@ -56,8 +56,11 @@ final class EnsembleSocket {
           "host",
           privateKey(own),
           NO_PASSWORD,
-          new Certificate[] {certificate(own.substring(own.indexOf(KEY_END) + KEY_END.length()))});
-      store.setCertificateEntry("authority", certificate(read(identity.authorityPath())));
+          certificates(own.substring(own.indexOf(KEY_END) + KEY_END.length())));
+      Certificate[] authorities = certificates(read(identity.authorityPath()));
+      for (int i = 0; i < authorities.length; i++) {
+        store.setCertificateEntry("authority" + i, authorities[i]);
+      }
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, NO_PASSWORD);
@@ -91,9 +94,15 @@ final class EnsembleSocket {
     return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
   }
 
-  private static Certificate certificate(String pem) throws GeneralSecurityException {
-    return CertificateFactory.getInstance("X.509")
-        .generateCertificate(
-            new ByteArrayInputStream(pem.strip().getBytes(StandardCharsets.US_ASCII)));
+  private static Certificate[] certificates(String pem) throws GeneralSecurityException {
+    byte[] bytes = pem.strip().getBytes(StandardCharsets.US_ASCII);
+    Certificate[] all =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(bytes))
+            .toArray(new Certificate[0]);
+    if (all.length == 0) {
+      throw new GeneralSecurityException("it has no certificate");
+    }
+    return all;
   }
 }
