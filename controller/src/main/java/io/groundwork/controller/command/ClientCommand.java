@@ -1,10 +1,12 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.kafka.ClientFiles;
+import io.groundwork.controller.component.kafka.LibrdkafkaConfig;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.Inventory;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,16 +19,19 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Writes what a client of Kafka needs to log in as a user. Connects to no host.",
       "",
-      "  client.properties  addresses and login, for Kafka's own tools and for Java clients",
-      "  authority.pem      the certificate with which the client recognizes the brokers",
-      "  client.pem         the user's own key and certificate, if it logs in with one"
+      "  client.properties      addresses and login, for Kafka's own tools and Java clients",
+      "  librdkafka.properties  the same for kcat, and for Python, Go and .NET clients;",
+      "                         with Kafka 4, a password needs librdkafka 2.6.1 or later",
+      "  authority.pem          the certificate with which the client recognizes the brokers",
+      "  client.pem             the user's own key and certificate, if it logs in with one"
     },
     footer = {
       "",
       "Examples:",
       "  groundwork client orders -i hosts.yaml -o orders",
       "  kafka-topics.sh --bootstrap-server 10.0.0.11:9094 --list \\",
-      "    --command-config orders/client.properties"
+      "    --command-config orders/client.properties",
+      "  kcat -F orders/librdkafka.properties -L"
     })
 final class ClientCommand implements Callable<Integer> {
   @ParentCommand private GlobalOptions options = new GlobalOptions();
@@ -42,10 +47,13 @@ final class ClientCommand implements Callable<Integer> {
   }
 
   private void write(Inventory inventory, Report report) {
-    ClientFiles.of(inventory, user, generated.directory())
-        .forEach(
-            (name, text) ->
-                report.add(
-                    new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
+    Map<String, String> files = ClientFiles.of(inventory, user, generated.directory());
+    files.forEach(
+        (name, text) ->
+            report.add(
+                new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
+    if (ClientFiles.havePassword(files) && LibrdkafkaConfig.needsNewVersion(inventory)) {
+      report.add(new Event.Note(null, "client", LibrdkafkaConfig.LIMIT));
+    }
   }
 }

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Creates the files with which a client logs in to Kafka. */
 public final class ClientFiles {
@@ -51,16 +50,11 @@ public final class ClientFiles {
           "Add it and run install, or use one of these.");
     }
     boolean hasPassword = settings.login() == Login.PASSWORD;
+    int port = hasPassword ? security.scramPort() : security.certificatePort();
+    List<String> servers =
+        brokers.stream().map(host -> IpAddresses.endpoint(host.address(), port)).toList();
     Map<String, String> lines = new TreeMap<>();
-    lines.put(
-        "bootstrap.servers",
-        brokers.stream()
-            .map(
-                host ->
-                    IpAddresses.endpoint(
-                        host.address(),
-                        hasPassword ? security.scramPort() : security.certificatePort()))
-            .collect(Collectors.joining(",")));
+    lines.put("bootstrap.servers", String.join(",", servers));
     lines.put("ssl.truststore.type", "PEM");
     lines.put("ssl.truststore.location", path(directory, AUTHORITY));
     Map<String, String> files = new LinkedHashMap<>();
@@ -88,7 +82,19 @@ public final class ClientFiles {
             .orElseGet(() -> HostIdentity.authorityCertificate(inventory));
     files.put(AUTHORITY, mark + authority);
     files.put("client.properties", mark + String.join("\n", PropertiesFormat.lines(lines)) + "\n");
+    LibrdkafkaConfig librdkafka = new LibrdkafkaConfig(servers, path(directory, AUTHORITY));
+    files.put(
+        LibrdkafkaConfig.FILE,
+        mark
+            + (hasPassword
+                ? librdkafka.withPassword(user, HostIdentity.password(inventory, user, settings))
+                : librdkafka.withCertificate(path(directory, KEY))));
     return files;
+  }
+
+  /** Checks whether the files are those of a user who logs in with a password. */
+  public static boolean havePassword(Map<String, String> files) {
+    return !files.containsKey(KEY);
   }
 
   private static String path(Path directory, String name) {
