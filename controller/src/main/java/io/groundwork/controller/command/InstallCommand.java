@@ -1,5 +1,7 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.security.KeyRetirement;
+import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
@@ -129,8 +131,11 @@ public final class InstallCommand extends HostCommand {
     }
     preflight.reportVulnerabilities(suitable);
     context.cancellation().throwIfCancelled();
+    KeyRetirement keys = new KeyRetirement(context);
     ClusterPlan plan =
-        preflight.observe(suitable, hosts -> preflightAndPlan(context, preflight, hosts));
+        preflight.observe(
+            suitable, hosts -> preflightAndPlan(context, preflight, keys.begin(hosts)));
+    LibrdkafkaWarning.report(context, plan);
     PlanContext planContext = plan.planContext();
     GateRunner gateRunner = context.gateRunner(plan.phaseList());
     LiveCheckRunner liveChecks = new LiveCheckRunner(context);
@@ -159,6 +164,7 @@ public final class InstallCommand extends HostCommand {
         reports.finish(isOpen);
       }
     }
+    keys.finish(planContext);
     endpoints(context, planContext);
   }
 

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.security.KeyRetirement;
+import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
@@ -87,6 +89,7 @@ public final class PlanCommand extends HostCommand {
     plan.report(context, true);
     plan.markUnchanged(context);
     new MigrationSteps(context, plan.planContext()).report();
+    LibrdkafkaWarning.report(context, plan);
     PlanEffects planEffects =
         new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());
     EventSink events = context.runInputs().events();
@@ -116,7 +119,7 @@ public final class PlanCommand extends HostCommand {
   private record MeasuredPlan(ClusterPlan plan, Map<String, Long> bytesPerSecondByHost) {}
 
   private static MeasuredPlan look(RunContext context, PlanContext planContext) {
-    ClusterPlan plan = new Planner(context).plan(planContext);
+    ClusterPlan plan = new Planner(context).plan(new KeyRetirement(context).begin(planContext));
     new OmittedComponents(context, plan).requireInstalled();
     return new MeasuredPlan(plan, measureUploadSpeed(context, plan));
   }

@@ -2,6 +2,8 @@ package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.command.security.HostKeyRetirement;
+import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
@@ -76,6 +78,7 @@ final class RebuildHost {
         .forEach(context.hostOutcomes()::markComplete);
     if (!plan.hasDrift() || serves(plan)) {
       verifyUnchanged(plan);
+      new KeyRetirement(context).lockOut(planContext);
       return;
     }
     // A member that an earlier rebuild has started has already joined its cluster again.
@@ -93,10 +96,13 @@ final class RebuildHost {
       throw new RunAbortedException("preflight checks failed");
     }
     context.cancellation().throwIfCancelled();
+    HostKeyRetirement keys = HostKeyRetirement.ofRebuilt(context, planContext, host);
+    keys.record();
     new PhaseScheduler(context, gateRunner.withTimeouts(this::timeout)).apply(plan);
     note(
-        "the host is back in its cluster: all gates (health checks) passed, and no other host was"
-            + " changed");
+        "the host is back in its cluster: all gates (health checks) passed"
+            + (keys.isNeeded() ? "" : ", and no other host was changed"));
+    keys.lockOut();
   }
 
   private Map<String, Facts> inOrder(Map<String, Facts> facts) {

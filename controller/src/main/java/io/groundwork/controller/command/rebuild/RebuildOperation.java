@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings a reinstalled machine back into its cluster: checks that the other members are healthy
  * without it, accepts its new host key on proof, restores its old ids, keeps the data that
- * survived, and waits until the rest has been copied. The other hosts are queried, but not changed.
+ * survived, and waits until the rest has been copied. The other hosts change only to lock its old
+ * key out.
  *
  * <p>The new host key is accepted, and the machine is logged in to, only after the checks of the
  * other members have passed. Nothing on the machine changes while data that only it had would be

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.remove;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.rebalance.PartitionRebalance;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.command.security.HostKeyRetirement;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
@@ -72,6 +73,7 @@ public final class RemoveDeadHostOperation implements Operation {
     RemainingHostSteps remainingHosts = new RemainingHostSteps(others, rest, removeOptions.host());
     remainingHosts.requireRestartsAccepted();
     PartitionRebalance partitionRebalance = drain(others, rest, host);
+    HostKeyRetirement keys = HostKeyRetirement.ofRemoved(others, rest, rest, host);
     if (removeOptions.dryRun()) {
       remainingHosts.report();
       return;
@@ -84,6 +86,7 @@ public final class RemoveDeadHostOperation implements Operation {
         context,
         removeOptions.consent(),
         "Remove " + removeOptions.host() + " as permanently lost?");
+    keys.record();
     if (partitionRebalance != null) {
       partitionRebalance.run();
       remainingHosts.requireNoPartitionsOnLeavingHost(
@@ -106,6 +109,7 @@ public final class RemoveDeadHostOperation implements Operation {
     }
     remainingHosts.finish();
     report(context, hostRemoval, memberExits);
+    keys.lockOut();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.controller.command.rebalance.PartitionRebalance;
+import io.groundwork.controller.command.security.HostKeyRetirement;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Removes all other references from the other hosts (host names, connect strings, firewalls),
  *       restarting brokers one by one.
  *   <li>Reverts what its membership installed on the host (see {@link HostCleanup}).
+ *   <li>Locks its key out, if connections are encrypted (see {@link HostKeyRetirement}).
  * </ol>
  *
  * <p>All reasons to refuse are checked before the first change. Data stays by default. If it is to
@@ -105,11 +107,14 @@ public final class RemoveOperation implements Operation {
     }
     remainingHosts.requireRestartsAccepted();
     PartitionRebalance partitionRebalance = drain(context, planContext, rest, hostRemoval);
+    HostKeyRetirement keys =
+        HostKeyRetirement.ofRemoved(others, planContext, rest, hostRemoval.host());
     if (removeOptions.dryRun()) {
       hostCleanup.report(removeOptions.dataDeletionConsent() != null);
       return;
     }
     requestConsent(context, hostCleanup);
+    keys.record();
     if (partitionRebalance != null) {
       partitionRebalance.run();
       leaveClusters.requireDrained();
@@ -131,6 +136,7 @@ public final class RemoveOperation implements Operation {
     }
     context.hostOutcomes().markComplete(removeOptions.host());
     report(context, hostRemoval, hostCleanup);
+    keys.lockOut();
   }
 
   /** Asks for consent. Nothing has been changed on the host before this. */

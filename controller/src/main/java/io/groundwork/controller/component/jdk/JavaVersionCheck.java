@@ -106,7 +106,8 @@ public final class JavaVersionCheck {
     return zookeeper.atLeast("3.6") ? LONG_TERM.contains(java) : java == 8;
   }
 
-  private static @Nullable HostJdk jdkOrNull(PlanContext planContext, Host host) {
+  /** Returns the JDK of a host; null if its tarball contains none. */
+  public static @Nullable HostJdk jdkOrNull(PlanContext planContext, Host host) {
     try {
       return HostJdk.of(planContext, host);
     } catch (IllegalArgumentException e) {

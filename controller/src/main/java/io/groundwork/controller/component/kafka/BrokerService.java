@@ -76,7 +76,7 @@ record BrokerService(
                 JmxAgent.of(planContext, host, NAME)));
     if (!brokers.isKraft() && host.has(SecuritySettings.NAME)) {
       EnsembleIdentity identity = new EnsembleIdentity(NAME);
-      files.addAll(EnsembleCertificates.files(planContext.inventory(), host, identity, NAME));
+      files.addAll(EnsembleCertificates.files(planContext, host, identity, NAME));
     }
     return files;
   }
@@ -101,14 +101,16 @@ record BrokerService(
   String text(Broker broker, Version protocol) {
     if (!brokers.isKraft()) {
       return Templates.render(
-          "kafka/server.properties", ServerProperties.of(brokers, broker, protocol));
+          "kafka/server.properties", ServerProperties.of(planContext, brokers, broker, protocol));
     }
     String controllers =
         Controllers.bootstrapServers(planContext.inventory(), broker.listeners(), broker.process());
     return Templates.render(
         "kafka/kraft.properties",
         new KraftProperties(
-            "broker", broker.id(), ServerProperties.kraftLines(brokers, broker, controllers)));
+            "broker",
+            broker.id(),
+            ServerProperties.kraftLines(planContext, brokers, broker, controllers)));
   }
 
   private ServiceUnit unit(
@@ -141,7 +143,7 @@ record BrokerService(
                 broker.settings().logDirs(),
                 JvmOptions.withValuesOf(
                     broker.settings().properties(), broker.settings().jvmOptions())),
-            process.preparation(broker.listeners()),
+            process.preparation(planContext, broker.host(), broker.listeners()),
             300)
         .marked(List.of(jdk.archive().digest(), archive.digest()));
   }

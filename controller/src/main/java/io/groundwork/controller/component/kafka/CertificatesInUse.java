@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.KafkaCertificate;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
+import io.groundwork.controller.component.kafka.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -38,16 +39,14 @@ public final class CertificatesInUse {
             host.address(),
             settings.certificatePort(),
             HostIdentity.fingerprint(
-                planContext.inventory(),
-                host,
-                NetworkListener.names(host, planContext.facts(host))),
-            HostIdentity.authorityNames(planContext.inventory()),
+                planContext, host, NetworkListener.names(host, planContext.facts(host))),
+            identity.acceptedNames(planContext, host),
             servers,
             false,
             broker.id(),
             lowerCase(own),
             identity.keyPath(),
-            identity.authorityPath()));
+            identity.acceptedPath(planContext)));
     given.ifPresent(
         folder ->
             certificates.add(
@@ -62,8 +61,32 @@ public final class CertificatesInUse {
                     broker.id(),
                     lowerCase(forClients),
                     GivenCertificates.PATH,
-                    identity.authorityPath())));
+                    identity.acceptedPath(planContext))));
+    for (NetworkListener network : broker.networks()) {
+      if (given.isPresent() && trustsUsers(broker, network)) {
+        certificates.add(
+            new KafkaCertificate(
+                Broker.UNIT,
+                network.address(),
+                network.port(),
+                given.get().fingerprint(host),
+                identity.acceptedNames(planContext, host),
+                servers,
+                false,
+                broker.id(),
+                lowerCase(List.of(network.name())),
+                GivenCertificates.PATH,
+                identity.acceptedPath(planContext)));
+      }
+    }
     return certificates;
+  }
+
+  /** Checks whether clients log in to a listener with certificates that Groundwork has issued. */
+  private static boolean trustsUsers(Broker broker, NetworkListener network) {
+    String own = ListenerLines.prefix(network.name()) + "ssl.truststore.";
+    return network.login() == ClientLogin.CERTIFICATE
+        && broker.settings().properties().keySet().stream().noneMatch(key -> key.startsWith(own));
   }
 
   /** Returns the certificate of a controller. */
@@ -74,14 +97,14 @@ public final class CertificatesInUse {
         Controllers.UNIT,
         controller.host().address(),
         KafkaListeners.settings(controller.host()).controllerPort(),
-        HostIdentity.fingerprint(planContext.inventory(), controller.host(), List.of()),
-        HostIdentity.authorityNames(planContext.inventory()),
+        HostIdentity.fingerprint(planContext, controller.host(), List.of()),
+        identity.acceptedNames(planContext, controller.host()),
         servers,
         true,
         controller.id(),
         lowerCase(List.of(KafkaListeners.ENCRYPTED_CONTROLLER)),
         identity.keyPath(),
-        identity.authorityPath());
+        identity.acceptedPath(planContext));
   }
 
   private static List<String> lowerCase(List<String> listeners) {

@@ -44,7 +44,7 @@ public final class ControllerProperties {
         "PLAINTEXT:PLAINTEXT," + KafkaListeners.CONTROLLER + ":PLAINTEXT");
     lines.putAll(
         ListenerLines.ofController(
-            controller.listeners(), controller.host(), controller.settings().port()));
+            planContext, controller.listeners(), controller.host(), controller.settings().port()));
     lines.put(
         Controllers.BOOTSTRAP,
         Controllers.bootstrapServers(

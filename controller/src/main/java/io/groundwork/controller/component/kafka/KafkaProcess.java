@@ -91,8 +91,7 @@ public record KafkaProcess(String service, Version version, String tmp) {
           service.equals(Broker.NAME)
               ? NetworkListener.names(host, planContext.facts(host))
               : List.of();
-      files.addAll(
-          new HostIdentity(service).files(planContext.inventory(), host, names, Broker.NAME));
+      files.addAll(new HostIdentity(service).files(planContext, host, names, Broker.NAME));
       if (service.equals(Broker.NAME)) {
         GivenCertificates.of(planContext.inventory())
             .ifPresent(given -> files.addAll(given.files(host, Broker.NAME)));
@@ -102,9 +101,9 @@ public record KafkaProcess(String service, Version version, String tmp) {
   }
 
   /** Returns what the unit does before each start. */
-  public List<String> preparation(KafkaListeners listeners) {
+  public List<String> preparation(PlanContext planContext, Host host, KafkaListeners listeners) {
     return listeners.wanted().isEncrypted()
-        ? List.of(new HostIdentity(service).recordLine())
+        ? new HostIdentity(service).unitLines(planContext, host)
         : List.of();
   }
 

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
@@ -27,25 +28,28 @@ final class ListenerLines {
       "RULE:^CN=[^,]*,OU=%s$/%s/,RULE:^CN=([^,]*)$/$1/,DEFAULT"
           .formatted(HostIdentity.HOSTS, HostIdentity.MEMBERS);
 
+  private final PlanContext planContext;
   private final KafkaListeners listeners;
   private final Host host;
   private final Map<String, String> lines = new TreeMap<>();
 
-  private ListenerLines(KafkaListeners listeners, Host host) {
+  private ListenerLines(PlanContext planContext, KafkaListeners listeners, Host host) {
+    this.planContext = planContext;
     this.listeners = listeners;
     this.host = host;
   }
 
   /** Returns the lines of a broker. */
-  static Map<String, String> of(Broker broker) {
-    ListenerLines all = new ListenerLines(broker.listeners(), broker.host());
+  static Map<String, String> of(PlanContext planContext, Broker broker) {
+    ListenerLines all = new ListenerLines(planContext, broker.listeners(), broker.host());
     all.addBroker(broker);
     return all.lines;
   }
 
   /** Returns the lines of a controller. */
-  static Map<String, String> ofController(KafkaListeners listeners, Host host, int port) {
-    ListenerLines all = new ListenerLines(listeners, host);
+  static Map<String, String> ofController(
+      PlanContext planContext, KafkaListeners listeners, Host host, int port) {
+    ListenerLines all = new ListenerLines(planContext, listeners, host);
     all.addController(port);
     return all.lines;
   }
@@ -153,7 +157,7 @@ final class ListenerLines {
    * long as clients can come without an account, these keep all rights.
    */
   private void protect(String service) {
-    lines.putAll(new HostIdentity(service).kafkaProperties());
+    lines.putAll(new HostIdentity(service).kafkaProperties(planContext));
     lines.put(prefix(KafkaListeners.ENCRYPTED_CONTROLLER) + "ssl.client.auth", "required");
     lines.put("ssl.principal.mapping.rules", NAMES);
     // Renewed certificates may come from another authority, or have further names.

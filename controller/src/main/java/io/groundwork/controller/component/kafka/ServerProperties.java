@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.EnsembleIdentity;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
@@ -32,9 +33,10 @@ public record ServerProperties(
    *
    * @param protocol the inter-broker protocol to configure
    */
-  static ServerProperties of(Brokers brokers, Broker broker, Version protocol) {
+  static ServerProperties of(
+      PlanContext planContext, Brokers brokers, Broker broker, Version protocol) {
     Map<String, String> properties = lines(brokers, broker, protocol);
-    Map<String, String> network = new TreeMap<>(ListenerLines.of(broker));
+    Map<String, String> network = new TreeMap<>(ListenerLines.of(planContext, broker));
     String listener = Objects.requireNonNull(network.remove("listeners"));
     String advertised = Objects.requireNonNull(network.remove("advertised.listeners"));
     properties.putAll(network);
@@ -90,7 +92,8 @@ public record ServerProperties(
    *
    * @param controllers addresses at which the broker finds the controllers
    */
-  static Map<String, String> kraftLines(Brokers brokers, Broker broker, String controllers) {
+  static Map<String, String> kraftLines(
+      PlanContext planContext, Brokers brokers, Broker broker, String controllers) {
     Map<String, String> lines = lines(brokers, broker, broker.settings().version());
     lines.put("log.dirs", String.join(",", broker.logDirectories().inKafkasOrder()));
     lines.put(Controllers.BOOTSTRAP, controllers);
@@ -99,7 +102,7 @@ public record ServerProperties(
     if (!lines.getOrDefault(PROTOCOLS, "").contains(KafkaListeners.CONTROLLER + ":")) {
       lines.merge(PROTOCOLS, "," + KafkaListeners.CONTROLLER + ":PLAINTEXT", String::concat);
     }
-    lines.putAll(ListenerLines.of(broker));
+    lines.putAll(ListenerLines.of(planContext, broker));
     return lines;
   }
 

@@ -160,7 +160,7 @@ final class ControllerPhases {
                 data,
                 JvmOptions.withValuesOf(
                     controller.settings().properties(), controller.settings().jvmOptions())),
-            process.preparation(controller.listeners()),
+            process.preparation(planContext, controller.host(), controller.listeners()),
             120)
         .marked(List.of(jdk.archive().digest(), archive.digest()));
   }

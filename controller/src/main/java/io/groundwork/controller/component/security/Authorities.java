@@ -35,9 +35,13 @@ record Authorities(CertificateAuthority current, @Nullable CertificateAuthority 
     return new Authorities(current.derive(purpose), former == null ? null : former.derive(purpose));
   }
 
+  /** Returns the current authority, and the former one if there is one. */
+  List<CertificateAuthority> all() {
+    return former == null ? List.of(current) : List.of(current, former);
+  }
+
   /** Issues a certificate that those who trust either authority accept. */
   HostCertificate issue(Subject subject, Instant now) throws IOException {
-    HostCertificate own = current.issue(subject, now);
-    return former == null ? own : own.with(former.certify(current));
+    return new AuthorityChain(all()).issue(subject, now);
   }
 }

@@ -4,7 +4,6 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
@@ -65,12 +64,32 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
     }
   }
 
+  /** Warns if brokers must accept all that the authority has signed, also retired keys. */
+  void warnIfTrustedAsAWhole() {
+    if (!folder.exists() || !SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      return;
+    }
+    KafkaTrust trust = KafkaTrust.of(planContext);
+    for (Host host : planContext.hostsWith(EncryptedServices.BROKER)) {
+      String obstacle = trust.obstacle(host);
+      if (obstacle != null) {
+        new HostCheck(findings, host.name(), "accepted-keys")
+            .warning(
+                "brokers accept every key that the authority has signed, also retired ones",
+                obstacle,
+                "Let users log in with passwords, or remove the cause. Until then, only a new"
+                    + " authority locks keys out: docs/security.md shows how.");
+        return;
+      }
+    }
+  }
+
   /**
    * Checks that a running service was started with a certificate that all others will still accept.
    * Kafka reads the one that it shows to controllers only at its start.
    */
   void checkRunning(Host host, HostIdentity identity) {
-    FileFact started = planContext.facts(host).files().get(startedWith(identity));
+    FileFact started = planContext.facts(host).files().get(identity.startedWith());
     if (started == null || started.content().isEmpty()) {
       return;
     }
@@ -94,10 +113,5 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
     } catch (IOException e) {
       throw new IllegalStateException("the copy at " + host.name() + " is damaged", e);
     }
-  }
-
-  /** Returns the copy of the accepted authorities that a service makes at its start. */
-  static String startedWith(HostIdentity identity) {
-    return ServiceStartRecord.copyPath(identity.service() + ".service", identity.authorityPath());
   }
 }

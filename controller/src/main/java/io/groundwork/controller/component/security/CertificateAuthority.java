@@ -9,12 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.LongStream;
 import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -22,19 +21,11 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.crypto.Digest;
-import org.bouncycastle.crypto.Signer;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
-import org.bouncycastle.crypto.signers.DSADigestSigner;
-import org.bouncycastle.crypto.signers.ECDSASigner;
-import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
-import org.bouncycastle.operator.ContentSigner;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.bc.BcContentSignerBuilder;
 
 /**
  * The authority of one cluster. Its key stays with the operator.
@@ -45,11 +36,6 @@ import org.bouncycastle.operator.bc.BcContentSignerBuilder;
  * certificate once a year.
  */
 final class CertificateAuthority {
-  private static final AlgorithmIdentifier ECDSA =
-      new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-  private static final AlgorithmIdentifier SHA256 =
-      new AlgorithmIdentifier(new ASN1ObjectIdentifier("2.16.840.1.101.3.4.2.1"));
-
   private static final Duration OWN_LIFETIME = Duration.ofDays(3650);
   private static final Duration PERIOD = Duration.ofDays(365);
 
@@ -61,6 +47,13 @@ final class CertificateAuthority {
 
   /** Clocks may differ, and a new certificate must be valid at once. */
   private static final Duration TOLERANCE = Duration.ofDays(1);
+
+  /** A plan needs the same results for many hosts, and each signature takes milliseconds. */
+  private static final ResultCache<CertificateAuthority> READ = new ResultCache<>();
+
+  private final ResultCache<CertificateAuthority> derived = new ResultCache<>();
+  private final ResultCache<String> certified = new ResultCache<>();
+  private final ResultCache<HostCertificate> issued = new ResultCache<>();
 
   private final ECPrivateKeyParameters key;
   private final X509CertificateHolder certificate;
@@ -85,6 +78,10 @@ final class CertificateAuthority {
    * those who trust the other. It is computed like a host's key.
    */
   CertificateAuthority derive(String purpose) throws IOException {
+    return derived.get(purpose, () -> computeDerived(purpose));
+  }
+
+  private CertificateAuthority computeDerived(String purpose) throws IOException {
     ECPrivateKeyParameters own = EcKeys.derive(key, "authority " + purpose);
     String number = HexDigest.sha256(EcKeys.publicKey(own).getEncoded()).substring(0, 8);
     return selfSigned(
@@ -92,6 +89,33 @@ final class CertificateAuthority {
         name(purpose + " authority " + number, ""),
         certificate.getNotBefore().toInstant(),
         end());
+  }
+
+  /**
+   * Returns an authority with the same name and another key, which signs nothing. Clients offer
+   * their certificate only to a server that names its issuer among those that it trusts.
+   */
+  CertificateAuthority namesake() throws IOException {
+    return selfSigned(
+        EcKeys.derive(key, "namesake"),
+        certificate.getSubject(),
+        certificate.getNotBefore().toInstant(),
+        end());
+  }
+
+  /**
+   * Returns the starts of the yearly periods around the present one, without those that ended
+   * before this authority was created.
+   */
+  List<Instant> yearsAround(Instant now, int years) {
+    long first = Math.max(period(now) - years, period(certificate.getNotBefore().toInstant()));
+    return LongStream.rangeClosed(first, period(now) + years)
+        .mapToObj(period -> Instant.ofEpochSecond(period * PERIOD.toSeconds()))
+        .toList();
+  }
+
+  private static long period(Instant time) {
+    return time.getEpochSecond() / PERIOD.toSeconds();
   }
 
   private static CertificateAuthority selfSigned(
@@ -112,7 +136,7 @@ final class CertificateAuthority {
     builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
     builder.addExtension(
         Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-    return sign(builder, key);
+    return CertificateSigner.sign(builder, key);
   }
 
   /**
@@ -120,7 +144,10 @@ final class CertificateAuthority {
    * another one has signed.
    */
   String certify(CertificateAuthority other) throws IOException {
-    X509CertificateHolder its = other.certificate;
+    return certified.get(other.certificate, () -> certify(other.certificate));
+  }
+
+  private String certify(X509CertificateHolder its) throws IOException {
     X509v3CertificateBuilder builder =
         new X509v3CertificateBuilder(
             certificate.getSubject(),
@@ -134,6 +161,10 @@ final class CertificateAuthority {
 
   /** Reads an authority from the PEM text of its key and its certificate. */
   static CertificateAuthority read(String key, String certificate) throws IOException {
+    return READ.get(List.of(key, certificate), () -> parse(key, certificate));
+  }
+
+  private static CertificateAuthority parse(String key, String certificate) throws IOException {
     ECPrivateKeyParameters read = EcKeys.read(key);
     X509CertificateHolder holder = new X509CertificateHolder(EcKeys.content(certificate));
     if (!holder.getSubjectPublicKeyInfo().equals(EcKeys.publicKey(read))) {
@@ -179,11 +210,19 @@ final class CertificateAuthority {
    * @param addresses names and IP addresses under which others connect to it
    * @param renewal another number gives another key
    */
-  record Subject(String name, String unit, List<String> addresses, int renewal) {}
+  record Subject(String name, String unit, List<String> addresses, int renewal) {
+
+    static Subject user(String name, int renewal) {
+      return new Subject(name, "", List.of(), renewal);
+    }
+  }
 
   /** Issues a certificate, for servers and clients. */
   HostCertificate issue(Subject subject, Instant now) throws IOException {
-    long period = now.getEpochSecond() / PERIOD.toSeconds();
+    return issued.get(List.of(subject, period(now)), () -> issue(subject, period(now)));
+  }
+
+  private HostCertificate issue(Subject subject, long period) throws IOException {
     Instant start = Instant.ofEpochSecond(period * PERIOD.toSeconds()).minus(TOLERANCE);
     Instant end = start.plus(HOST_LIFETIME);
     String purpose =
@@ -212,7 +251,9 @@ final class CertificateAuthority {
       builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
     }
     return new HostCertificate(
-        EcKeys.pem(own), EcKeys.pem("CERTIFICATE", sign(builder, key).getEncoded()), end);
+        EcKeys.pem(own),
+        EcKeys.pem("CERTIFICATE", CertificateSigner.sign(builder, key).getEncoded()),
+        end);
   }
 
   static GeneralName address(String address) {
@@ -236,31 +277,5 @@ final class CertificateAuthority {
     byte[] hash = new byte[digest.getDigestSize()];
     digest.doFinal(hash, 0);
     return new BigInteger(1, hash).shiftRight(hash.length * Byte.SIZE - 127);
-  }
-
-  private static X509CertificateHolder sign(
-      X509v3CertificateBuilder builder, ECPrivateKeyParameters key) {
-    try {
-      return builder.build(signer(key));
-    } catch (OperatorCreationException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  static ContentSigner signer(ECPrivateKeyParameters key) throws OperatorCreationException {
-    return new SignerBuilder().build(key);
-  }
-
-  /** Signs without random numbers (RFC 6979), so that equal content gets equal signatures. */
-  private static final class SignerBuilder extends BcContentSignerBuilder {
-    SignerBuilder() {
-      super(ECDSA, SHA256);
-    }
-
-    @Override
-    protected Signer createSigner(AlgorithmIdentifier signature, AlgorithmIdentifier digest) {
-      return new DSADigestSigner(
-          new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest())), new SHA256Digest());
-    }
   }
 }

@@ -9,8 +9,8 @@ import java.security.SecureRandom;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.ECNamedDomainParameters;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
@@ -19,6 +19,7 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
@@ -29,7 +30,7 @@ final class EcKeys {
   private static final ECNamedDomainParameters CURVE =
       new ECNamedDomainParameters(
           SECObjectIdentifiers.secp256r1,
-          ECNamedCurveTable.getByOID(SECObjectIdentifiers.secp256r1));
+          CustomNamedCurves.getByOID(SECObjectIdentifiers.secp256r1));
 
   /** More than the 32 bytes of a key, so that the remainder is evenly distributed. */
   private static final int SEED_BYTES = 48;
@@ -69,7 +70,8 @@ final class EcKeys {
 
   static SubjectPublicKeyInfo publicKey(ECPrivateKeyParameters key) throws IOException {
     return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
-        new ECPublicKeyParameters(CURVE.getG().multiply(key.getD()), CURVE));
+        new ECPublicKeyParameters(
+            new FixedPointCombMultiplier().multiply(CURVE.getG(), key.getD()), CURVE));
   }
 
   /** Returns the key in the form that Kafka, ZooKeeper and OpenSSL read. */

@@ -3,9 +3,11 @@ package io.groundwork.controller.component.security;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.inventory.Host;
-import io.groundwork.inventory.Inventory;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,15 +21,33 @@ public final class EnsembleCertificates {
   private EnsembleCertificates() {}
 
   /**
+   * Returns the accepted authorities. Those of the newer generation come first: one that is still
+   * trusted after a retirement must never have certified a retired one.
+   */
+  private static AuthorityChain authorities(PlanContext planContext) throws IOException {
+    List<CertificateAuthority> roots =
+        AuthorityFolder.of(planContext.inventory()).authorities().derive(PURPOSE).all();
+    List<CertificateAuthority> chain = new ArrayList<>();
+    for (KeyGeneration generation : ClusterKeys.of(planContext).stage().accepted()) {
+      for (CertificateAuthority root : roots) {
+        chain.add(generation.authority(root));
+      }
+    }
+    return new AuthorityChain(chain);
+  }
+
+  /**
    * Returns the files of a host.
    *
    * @param group the group of the service's user
    */
   public static List<Resource> files(
-      Inventory inventory, Host host, EnsembleIdentity identity, String group) {
+      PlanContext planContext, Host host, EnsembleIdentity identity, String group) {
     try {
-      Authorities authorities = AuthorityFolder.of(inventory).authorities().derive(PURPOSE);
-      HostCertificate certificate = HostIdentity.certificate(authorities, host);
+      AuthorityChain authorities = authorities(planContext);
+      HostCertificate certificate =
+          authorities.issue(HostIdentity.subject(host, List.of()), Instant.now());
+      String trusted = String.join("", authorities.certificates());
       return List.of(
           new File(
               identity.keyPath(),
@@ -36,7 +56,7 @@ public final class EnsembleCertificates {
               group,
               "0640",
               List.of(certificate.key())),
-          new File(identity.authorityPath(), authorities.trusted(), "root", group, "0644", false));
+          new File(identity.authorityPath(), trusted, "root", group, "0644", false));
     } catch (IOException e) {
       throw new IllegalStateException(
           "cannot issue the ZooKeeper certificate of " + host.name(), e);

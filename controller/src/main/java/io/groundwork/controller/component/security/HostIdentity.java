@@ -2,17 +2,20 @@ package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The files with which a service proves the name of its host, and recognizes the other members of
@@ -38,19 +41,32 @@ public record HostIdentity(String service) {
     return "/etc/" + service + "/authority.pem";
   }
 
+  /** Returns the path of the certificates that the service trusts. */
+  public String acceptedPath(PlanContext planContext) {
+    return ClusterKeys.of(planContext).stage().equals(KeyStage.DIRECT)
+        ? authorityPath()
+        : "/etc/" + service + "/accepted.pem";
+  }
+
   private static Authorities authorities(Inventory inventory) {
     return AuthorityFolder.of(inventory).authorities();
   }
 
-  /**
-   * Returns the line with which a unit copies the accepted authorities at each start of the
-   * service.
-   */
-  public String recordLine() {
-    return "ExecStartPre=-/bin/cp --parents "
-        + authorityPath()
-        + " "
-        + ServiceStartRecord.copyPath(service + ".service", "/");
+  /** Returns the copy of the cluster's authorities that the service makes at its start. */
+  String startedWith() {
+    return ServiceStartRecord.copyPath(service + ".service", authorityPath());
+  }
+
+  /** Returns the lines with which a unit records authorities and keys at each start. */
+  public List<String> unitLines(PlanContext planContext, Host host) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "ExecStartPre=-/bin/cp --parents "
+            + authorityPath()
+            + " "
+            + ServiceStartRecord.copyPath(service + ".service", "/"));
+    lines.addAll(ClusterKeys.of(planContext).unitLines(host, service));
+    return lines;
   }
 
   /**
@@ -60,11 +76,14 @@ public record HostIdentity(String service) {
    * @param names further names under which clients reach the service
    * @param group the group of the service's user
    */
-  public List<Resource> files(Inventory inventory, Host host, List<String> names, String group) {
-    Authorities authorities = authorities(inventory);
+  public List<Resource> files(
+      PlanContext planContext, Host host, List<String> names, String group) {
+    KafkaTrust trust = KafkaTrust.of(planContext);
+    Authorities authorities = trust.authorities();
     try {
-      HostCertificate certificate = certificate(authorities, host, names);
-      return List.of(
+      HostCertificate certificate = trust.issue(subject(host, names), Instant.now());
+      List<Resource> files = new ArrayList<>();
+      files.add(
           new File(
               keyPath(),
               HostCertificate.firstLine(certificate.end())
@@ -73,7 +92,8 @@ public record HostIdentity(String service) {
               "root",
               group,
               "0640",
-              List.of(certificate.key())),
+              List.of(certificate.key())));
+      files.add(
           new File(
               authorityPath(),
               HostCertificate.firstLine(authorities.current().end()) + authorities.trusted(),
@@ -81,52 +101,56 @@ public record HostIdentity(String service) {
               group,
               "0644",
               false));
+      if (!trust.stage().equals(KeyStage.DIRECT)) {
+        String text =
+            "Written by Groundwork: members accept these certificates.\n"
+                + String.join("", trust.accepted(host, service, Instant.now()));
+        files.add(new File(acceptedPath(planContext), text, "root", group, "0644", false));
+      }
+      return files;
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + host.name(), e);
     }
   }
 
   /** Returns the SHA-256 of a host's certificate, in hex. */
-  public static String fingerprint(Inventory inventory, Host host, List<String> names) {
+  public static String fingerprint(PlanContext planContext, Host host, List<String> names) {
     try {
-      return certificate(authorities(inventory), host, names).fingerprint();
+      return KafkaTrust.of(planContext).issue(subject(host, names), Instant.now()).fingerprint();
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + host.name(), e);
     }
   }
 
-  /** Returns the names of the accepted authorities, as servers show them to clients. */
-  public static String authorityNames(Inventory inventory) {
+  /** Returns the names of the certificates that the service trusts, as it shows them to clients. */
+  public String acceptedNames(PlanContext planContext, Host host) {
     try {
-      return String.join("; ", authorities(inventory).names());
+      Set<String> names = new TreeSet<>();
+      for (String certificate : KafkaTrust.of(planContext).accepted(host, service, Instant.now())) {
+        names.add(CertificateAuthority.name(certificate));
+      }
+      return String.join("; ", names);
     } catch (IOException e) {
       throw new IllegalStateException("cannot encode the name of the authority", e);
     }
   }
 
   /** Returns Kafka's settings for the files. */
-  public Map<String, String> kafkaProperties() {
+  public Map<String, String> kafkaProperties(PlanContext planContext) {
     Map<String, String> properties = new TreeMap<>();
     properties.put("ssl.keystore.type", "PEM");
     properties.put("ssl.keystore.location", keyPath());
     properties.put("ssl.truststore.type", "PEM");
-    properties.put("ssl.truststore.location", authorityPath());
+    properties.put("ssl.truststore.location", acceptedPath(planContext));
     return properties;
   }
 
-  /** Returns the certificate of a host for its own name and address. */
-  static HostCertificate certificate(Authorities authorities, Host host) throws IOException {
-    return certificate(authorities, host, List.of());
-  }
-
-  /** Returns the certificate of a host for all names under which others connect to it. */
-  private static HostCertificate certificate(Authorities authorities, Host host, List<String> names)
-      throws IOException {
-    SecuritySettings settings = host.settings(SecuritySettings.NAME, SecuritySettings.class);
+  /** Returns a host with its own name and address, and further names. */
+  static Subject subject(Host host, List<String> names) {
     Set<String> addresses = new LinkedHashSet<>(List.of(host.address(), host.name()));
     addresses.addAll(names);
-    return authorities.issue(
-        new Subject(host.name(), HOSTS, List.copyOf(addresses), settings.renewal()), Instant.now());
+    return new Subject(
+        host.name(), HOSTS, List.copyOf(addresses), SecuritySettings.of(host).renewal());
   }
 
   /** Returns the password of a user: the given one, or one that only the operator can compute. */
@@ -145,8 +169,7 @@ public record HostIdentity(String service) {
   public static String userCertificate(Inventory inventory, String user, UserSettings settings) {
     try {
       HostCertificate certificate =
-          authorities(inventory)
-              .issue(new Subject(user, "", List.of(), settings.renewal()), Instant.now());
+          authorities(inventory).issue(Subject.user(user, settings.renewal()), Instant.now());
       return certificate.key() + certificate.certificate();
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + user, e);

@@ -2,8 +2,6 @@ package io.groundwork.controller.component.security;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -14,7 +12,6 @@ import io.groundwork.controller.component.PortCheck;
 import io.groundwork.controller.component.PortCheck.PlannedPort;
 import io.groundwork.controller.component.PortConflict;
 import io.groundwork.controller.component.RequiredPort;
-import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.SettingProblems;
 import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.inventory.ComponentSchema;
@@ -33,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 @AutoService(Component.class)
 public final class SecurityComponent implements Component {
   private static final String NAME = SecuritySettings.NAME;
-  private static final String BROKER = "kafka";
-  private static final String CONTROLLER = "kafka-controller";
-  private static final String ZOOKEEPER = "zookeeper";
+  private static final String BROKER = EncryptedServices.BROKER;
+  private static final String CONTROLLER = EncryptedServices.CONTROLLER;
+  private static final String ZOOKEEPER = EncryptedServices.ZOOKEEPER;
 
   /** A port that a service on a host uses. */
   private record EncryptedPort(String service, String setting, int port, boolean forClients) {}
@@ -102,11 +99,15 @@ public final class SecurityComponent implements Component {
       required.add(port.forClients() ? open.fromClients() : open);
     }
     HostRequirements requirements =
-        new HostRequirements().ports(required).fixes(List.of(CertificateExpiry.RENEWED));
+        new HostRequirements()
+            .ports(required)
+            .fixes(List.of(CertificateExpiry.RENEWED, ClusterKeys.CHECK));
     for (EncryptedPort port : ports(host)) {
       HostIdentity identity = new HostIdentity(port.service());
       requirements
-          .evidence(List.of(encryptedStart(port.service()), AuthorityCheck.startedWith(identity)))
+          .evidence(List.of(EncryptedServices.evidence(port.service()), identity.startedWith()))
+          .evidence(List.of(StartedKeys.evidence(port.service())))
+          .evidence(RetiredKeys.EVIDENCE)
           .evidence(CertificateExpiry.evidence(identity));
     }
     return requirements;
@@ -121,9 +122,12 @@ public final class SecurityComponent implements Component {
     }
     AuthorityCheck authority = AuthorityCheck.of(planContext, findings);
     authority.provide(
-        hosts.stream().filter(host -> !encryptedServices(planContext, host).isEmpty()).toList());
+        hosts.stream()
+            .filter(host -> !EncryptedServices.started(planContext, host).isEmpty())
+            .toList());
     authority.remindOfFormer(hosts.get(0));
     checkExpiry(planContext, findings);
+    authority.warnIfTrustedAsAWhole();
     for (Host host : hosts) {
       for (EncryptedPort port : ports(host)) {
         PortCheck.check(
@@ -139,7 +143,7 @@ public final class SecurityComponent implements Component {
   public void preflightConditions(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     for (Host host : planContext.hostsWith(NAME)) {
-      encryptedServices(planContext, host)
+      EncryptedServices.started(planContext, host)
           .forEach(
               service ->
                   AuthorityCheck.of(planContext, findings)
@@ -149,38 +153,14 @@ public final class SecurityComponent implements Component {
 
   @Override
   public void checkExpiry(PlanContext planContext, Findings findings) {
+    ClusterKeys.of(planContext).check(findings);
     for (Host host : planContext.hostsWith(NAME)) {
-      encryptedServices(planContext, host).stream()
+      EncryptedServices.started(planContext, host).stream()
           .limit(1)
           .forEach(
               service ->
                   CertificateExpiry.check(planContext, host, new HostIdentity(service), findings));
     }
-  }
-
-  /** Returns the services of a host that were last started with encrypted connections. */
-  private static List<String> encryptedServices(PlanContext planContext, Host host) {
-    return ports(host).stream()
-        .map(EncryptedPort::service)
-        .distinct()
-        .filter(service -> isEncrypted(planContext.facts(host), service))
-        .toList();
-  }
-
-  /** Returns the evidence that a service was last started with encrypted connections. */
-  private static String encryptedStart(String service) {
-    String line =
-        switch (service) {
-          case BROKER -> "/etc/kafka/server.properties#ssl.keystore.location=";
-          case CONTROLLER -> "/etc/kafka-controller/controller.properties#ssl.keystore.location=";
-          default -> "/etc/zookeeper/zoo.cfg#ssl.keyStore.location=";
-        };
-    return ServiceStartRecord.copyPath(service + ".service", line);
-  }
-
-  private static boolean isEncrypted(Facts facts, String service) {
-    FileFact started = facts.files().get(encryptedStart(service));
-    return started != null && started.content().startsWith("ssl.");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Setting;
 import java.util.Map;
@@ -25,7 +26,8 @@ public record SecuritySettings(
                     + " them.")
         @Nullable String certificates,
     @Setting(
-            doc = "Raise this number to give every host a new key and certificate.",
+            doc =
+                "Raise this number to give every host a new key, and lock the old keys out. Members restart twice.",
             value = "1",
             min = 1)
         int renewal,
@@ -64,6 +66,11 @@ public record SecuritySettings(
     Encryption(EncryptionStage stage) {
       this.stage = stage;
     }
+  }
+
+  /** Returns the settings of a host. */
+  static SecuritySettings of(Host host) {
+    return host.settings(NAME, SecuritySettings.class);
   }
 
   /** Returns the stage that the inventory asks for. */

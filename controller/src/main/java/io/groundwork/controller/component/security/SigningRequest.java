@@ -44,7 +44,7 @@ public record SigningRequest(String key, String request) {
             CertificateAuthority.name(host.name(), ""), EcKeys.publicKey(own));
     builder.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
     try {
-      byte[] request = builder.build(CertificateAuthority.signer(own)).getEncoded();
+      byte[] request = builder.build(CertificateSigner.signer(own)).getEncoded();
       return new SigningRequest(EcKeys.pem(own), EcKeys.pem("CERTIFICATE REQUEST", request));
     } catch (OperatorCreationException e) {
       throw new IllegalStateException(e);

@@ -18,7 +18,8 @@ public record UserSettings(
                     + " 'groundwork client' writes it.")
         @Nullable Secret password,
     @Setting(
-            doc = "Raise this number to get another computed password, or another certificate.",
+            doc =
+                "Raise this number to get another computed password, or another certificate. The old one stops working.",
             value = "1",
             min = 1)
         int renewal,

@@ -14,7 +14,6 @@ import io.groundwork.controller.component.security.EnsembleCertificates;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
-import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -204,7 +203,7 @@ public record ZooKeeperListeners(
   /**
    * Returns the certificates of a member's host, and the settings with which zkCli.sh uses them.
    */
-  static List<Resource> files(Inventory inventory, Host host) {
+  static List<Resource> files(PlanContext planContext, Host host) {
     Map<String, String> client = new TreeMap<>(certificates("zookeeper.ssl."));
     client.put("zookeeper.client.secure", "true");
     client.put("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -213,7 +212,7 @@ public record ZooKeeperListeners(
             + String.join("\n", PropertiesFormat.lines(client))
             + "\n";
     List<Resource> files =
-        new ArrayList<>(EnsembleCertificates.files(inventory, host, IDENTITY, ZooKeeper.NAME));
+        new ArrayList<>(EnsembleCertificates.files(planContext, host, IDENTITY, ZooKeeper.NAME));
     files.add(new File("/etc/zookeeper/client.cfg", text, "root", ZooKeeper.NAME, "0640", false));
     return files;
   }

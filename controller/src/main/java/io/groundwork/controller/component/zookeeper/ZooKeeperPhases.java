@@ -4,6 +4,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.JvmOptions;
 import io.groundwork.controller.component.LogFile;
@@ -19,6 +20,7 @@ import io.groundwork.controller.component.UnitSandbox;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.security.ClusterKeys;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.inventory.value.Version;
 import java.time.Duration;
@@ -103,7 +105,7 @@ final class ZooKeeperPhases {
       work.addAll(list.configure(member));
     }
     if (member.host().has(SecuritySettings.NAME)) {
-      work.addAll(ZooKeeperListeners.files(planContext.inventory(), member.host()));
+      work.addAll(ZooKeeperListeners.files(planContext, member.host()));
     }
     return work;
   }
@@ -133,9 +135,17 @@ final class ZooKeeperPhases {
                 MemberData.directories(member.host()),
                 JvmOptions.withValuesOf(
                     member.settings().properties(), member.settings().jvmOptions())),
-            isDynamic() ? DynamicReconfig.UNIT : List.of(),
+            preparation(member),
             120);
     return unit.marked(List.of(jdk.archive().digest(), archive(member).digest()));
+  }
+
+  private List<String> preparation(Member member) {
+    List<String> lines = new ArrayList<>(isDynamic() ? DynamicReconfig.UNIT : List.of());
+    if (member.listeners().wanted().isEncrypted()) {
+      lines.addAll(ClusterKeys.of(planContext).unitLines(member.host(), ZooKeeper.NAME));
+    }
+    return lines;
   }
 
   private List<String> arguments(Member member, LogConfig log) {

@@ -89,8 +89,8 @@ class AuthorityReplacementTest {
   void theFormerAuthorityCanGoWhenAllServicesHaveRestarted() throws IOException {
     rename("authority", "former");
     cluster.preflight(SECURITY);
-    restart();
     String both = authorities();
+    restart();
     removeFormer();
     assertThat(errors()).isEmpty();
     assertThat(both).contains(authorities()).isNotEqualTo(authorities());

@@ -1,0 +1,81 @@
+package io.groundwork.controller.command.security;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.security.ClusterKeys;
+import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.inventory.Host;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retires the key of a machine that is removed or was reinstalled. The members record this before
+ * anything else changes, so a later install locks the key out if the command does not get that far.
+ */
+public final class HostKeyRetirement {
+  private final RunContext context;
+  private final PlanContext members;
+  private final KeyRetirement retirement;
+  private final @Nullable Resource record;
+
+  /**
+   * @param record null if the host has no key, or an earlier run has recorded its removal
+   */
+  private HostKeyRetirement(RunContext context, PlanContext members, @Nullable Resource record) {
+    this.context = context;
+    this.members = members;
+    this.retirement = new KeyRetirement(context);
+    this.record = record;
+  }
+
+  /**
+   * Plans the retirement for a host that leaves, and announces the restarts.
+   *
+   * @param others the run context of the remaining hosts
+   * @param all the plan context with the host's facts, unless its machine is gone
+   * @param rest the plan context without the host
+   */
+  public static HostKeyRetirement ofRemoved(
+      RunContext others, PlanContext all, PlanContext rest, Host host) {
+    if (!ClusterKeys.of(all).areHeldBy(host)) {
+      return new HostKeyRetirement(others, rest, null);
+    }
+    Resource record = ClusterKeys.of(rest).retirementRecord(Set.of(host.name()));
+    return new HostKeyRetirement(others, rest, record).announce(host);
+  }
+
+  /** Plans the retirement for a host that is installed again, and announces the restarts. */
+  public static HostKeyRetirement ofRebuilt(RunContext context, PlanContext all, Host host) {
+    ClusterKeys keys = ClusterKeys.of(all);
+    return keys.members().contains(host.name())
+        ? new HostKeyRetirement(context, all, keys.retirementRecord(Set.of())).announce(host)
+        : new HostKeyRetirement(context, all, null);
+  }
+
+  private HostKeyRetirement announce(Host host) {
+    if (SecuritySettings.wanted(members.inventory()).isEncrypted()) {
+      retirement.note(
+          "at the end, two rolling restarts of all members lock out the old key of " + host.name());
+    }
+    return this;
+  }
+
+  /** Checks whether the host has a key to retire. */
+  public boolean isNeeded() {
+    return record != null;
+  }
+
+  /** Records on the members that the key is retired. */
+  public void record() {
+    if (record != null) {
+      retirement.write(members, record);
+      context.hostOutcomes().markIncomplete(members.facts().keySet());
+    }
+  }
+
+  /** Locks the key out, or warns that it is still valid. */
+  public void lockOut() {
+    retirement.lockOut(members);
+  }
+}

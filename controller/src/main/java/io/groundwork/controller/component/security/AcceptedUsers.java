@@ -1,0 +1,97 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.security.CertificateAuthority.Subject;
+import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.Version;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates of the inventory's users, as brokers accept them: each one by itself. If brokers
+ * trusted the cluster's authority instead, they would accept all that it has ever signed.
+ *
+ * @param renewals of the users who log in with a certificate, by name
+ * @param roots the cluster's authority, and the one that it replaces
+ */
+record AcceptedUsers(Map<String, Integer> renewals, List<CertificateAuthority> roots) {
+
+  /** Years before and after this one whose certificates are valid until the hosts' expire. */
+  private static final int YEARS = 2;
+
+  /**
+   * A broker names every accepted certificate in one message of the handshake, and Java clients
+   * refuse messages above 32 KiB.
+   */
+  private static final int NAME_BYTES = 30_000;
+
+  private static final int BYTES_AROUND_NAME = 15;
+
+  static AcceptedUsers of(Inventory inventory, Authorities authorities) {
+    Map<String, Integer> renewals = new TreeMap<>();
+    inventory.with(EncryptedServices.BROKER).stream()
+        .limit(1)
+        .flatMap(host -> SecuritySettings.of(host).users().entrySet().stream())
+        .filter(user -> user.getValue().login() == Login.CERTIFICATE)
+        .forEach(user -> renewals.put(user.getKey(), user.getValue().renewal()));
+    return new AcceptedUsers(renewals, authorities.all());
+  }
+
+  /** Returns why a broker must trust the cluster's authority after all; null if it need not. */
+  @Nullable String obstacle(Version java) {
+    int names = renewals.keySet().stream().mapToInt(u -> u.length() + BYTES_AROUND_NAME).sum();
+    if (names * (2 * YEARS + 1) * roots.size() > NAME_BYTES) {
+      return "the names of " + renewals.size() + " users with a certificate do not fit a handshake";
+    }
+    return renewals.isEmpty() || checksAuthorities(java)
+        ? null
+        : "Java " + java + " would accept what a user signs with its own key";
+  }
+
+  /** Checks whether Java refuses signatures of a trusted certificate that is no authority. */
+  private static boolean checksAuthorities(Version java) {
+    return switch (java.number(0)) {
+      case 1 -> Version.parse(java.toString().replace('_', '.')).atLeast("1.8.0.241");
+      case 11 -> java.atLeast("11.0.6");
+      default -> java.atLeast("13.0.2");
+    };
+  }
+
+  /** Returns the certificates that a broker must trust, each as PEM. */
+  List<String> certificates(Instant now) throws IOException {
+    if (renewals.isEmpty()) {
+      return List.of();
+    }
+    List<String> certificates = new ArrayList<>();
+    for (CertificateAuthority root : roots) {
+      for (Instant year : root.yearsAround(now, YEARS)) {
+        for (Map.Entry<String, Integer> user : renewals.entrySet()) {
+          certificates.add(issued(root, Subject.user(user.getKey(), user.getValue()), year));
+        }
+      }
+    }
+    // A running broker shows only names. This one changes with the list, so that a plan sees
+    // whether the broker has read it.
+    String digest =
+        HexDigest.sha256(String.join("", certificates).getBytes(StandardCharsets.UTF_8));
+    certificates.add(roots.get(0).derive("users " + digest.substring(0, 16)).certificate());
+    for (CertificateAuthority root : roots) {
+      certificates.add(root.namesake().certificate());
+    }
+    return certificates;
+  }
+
+  private static String issued(CertificateAuthority root, Subject user, Instant year)
+      throws IOException {
+    HostCertificate issued = root.issue(user, year);
+    return "User %s, renewal %d, valid until %s\n%s"
+        .formatted(user.name(), user.renewal(), issued.end(), issued.certificate());
+  }
+}

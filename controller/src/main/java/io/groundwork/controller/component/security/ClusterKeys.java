@@ -1,0 +1,213 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a cluster's hosts: the stage that the members were started in, and whether keys that
+ * they accept must be retired.
+ *
+ * <p>Components always configure the present stage, so a retirement that is due never stands in the
+ * way of another change. A command carries it out by planning with {@link #nextStage()}, twice:
+ * Kafka reads some keys only at its start, and only a restart ends connections that are open.
+ */
+public final class ClusterKeys {
+  /** The name of the check that reports keys that should no longer be accepted. */
+  public static final String CHECK = "retired-keys";
+
+  private final PlanContext planContext;
+  private final List<Host> members;
+  private final List<Started> started = new ArrayList<>();
+  private final RetiredKeys retired;
+  private final KeyStage stage;
+
+  private record Started(Host host, String service, StartedKeys keys) {}
+
+  /** Why members must stop accepting keys. */
+  public enum Reason {
+    /** The inventory asks for it. */
+    RENEWAL("the keys from before security.renewal was raised are still valid"),
+    HOST_LEFT("the old key of a host that was removed or rebuilt is still valid"),
+    FIRST_TIME(
+        "all keys that the cluster ever had are still valid, also those of former hosts and users"),
+    UNFINISHED("the old keys are still valid, because their retirement has not finished");
+
+    private final String text;
+
+    Reason(String text) {
+      this.text = text;
+    }
+
+    /** Says which keys are still valid. */
+    public String text() {
+      return text;
+    }
+  }
+
+  private ClusterKeys(PlanContext planContext) {
+    this.planContext = planContext;
+    this.members = EncryptedServices.hosts(planContext.inventory());
+    for (Host host : members) {
+      for (String service : EncryptedServices.started(planContext, host)) {
+        started.add(
+            new Started(host, service, StartedKeys.of(host, planContext.facts(host), service)));
+      }
+    }
+    this.retired = RetiredKeys.of(planContext.facts().values());
+    // The most advanced stage, so that an interrupted rolling restart continues.
+    this.stage =
+        started.stream()
+            .map(each -> each.keys().stage())
+            .max(KeyStage.ORDER)
+            .orElseGet(() -> new KeyStage(generationAfter(retired.generation()), null));
+  }
+
+  public static ClusterKeys of(PlanContext planContext) {
+    return new ClusterKeys(planContext);
+  }
+
+  KeyStage stage() {
+    return stage;
+  }
+
+  private KeyGeneration generationAfter(int number) {
+    return new KeyGeneration(number + 1, highestRenewal());
+  }
+
+  private int highestRenewal() {
+    return members.stream().mapToInt(ClusterKeys::renewal).max().orElse(1);
+  }
+
+  private static int renewal(Host host) {
+    return SecuritySettings.of(host).renewal();
+  }
+
+  /** Returns the lines that the unit of a service with encrypted connections needs. */
+  public List<String> unitLines(Host host, String service) {
+    if (stage.equals(KeyStage.DIRECT)) {
+      return List.of();
+    }
+    int renewal =
+        withPresentKeys()
+            .filter(each -> each.host().name().equals(host.name()))
+            .filter(each -> each.service().equals(service))
+            .map(each -> each.keys().renewal())
+            .findFirst()
+            .orElse(renewal(host));
+    return List.of(new StartedKeys(stage, renewal).line());
+  }
+
+  private Stream<Started> withPresentKeys() {
+    return started.stream().filter(each -> each.keys().stage().used().equals(stage.used()));
+  }
+
+  /** Returns why keys that members accept must be retired; null if there are none. */
+  public @Nullable Reason due() {
+    if (started.isEmpty() || !SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      return null;
+    }
+    if (stage.equals(KeyStage.DIRECT)) {
+      return Reason.FIRST_TIME;
+    }
+    if (highestRenewal() > stage.used().renewal()
+        || withPresentKeys().anyMatch(each -> each.keys().renewal() < renewal(each.host()))) {
+      return Reason.RENEWAL;
+    }
+    if (retired.generation() >= stage.used().number()) {
+      return Reason.HOST_LEFT;
+    }
+    return stage.former() != null || isRestarting() ? Reason.UNFINISHED : null;
+  }
+
+  /** Checks whether some services have not restarted into the present stage yet. */
+  public boolean isRestarting() {
+    return started.stream().anyMatch(each -> !each.keys().stage().equals(stage));
+  }
+
+  /** Checks whether hosts have new keys, while members still accept the old ones. */
+  public boolean acceptsFormer() {
+    return stage.former() != null;
+  }
+
+  /**
+   * Returns a context with which components configure the next stage. All members must take part,
+   * and none may be {@linkplain #isRestarting() behind}.
+   */
+  public PlanContext nextStage() {
+    KeyGeneration used = stage.used();
+    Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
+    for (Started each : started) {
+      StartedKeys next =
+          acceptsFormer()
+              ? new StartedKeys(new KeyStage(used, null), each.keys().renewal())
+              : new StartedKeys(
+                  new KeyStage(generationAfter(used.number()), used), renewal(each.host()));
+      facts.computeIfPresent(each.host().name(), (name, own) -> next.in(own, each.service()));
+    }
+    return new PlanContext(
+        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+  }
+
+  /** Returns the names of the hosts that have keys. */
+  public List<String> members() {
+    return members.stream().map(Host::name).toList();
+  }
+
+  /** Returns the components that have keys. */
+  public Set<String> services() {
+    Set<String> services = new TreeSet<>();
+    members.forEach(host -> services.addAll(EncryptedServices.of(host)));
+    return services;
+  }
+
+  /** Checks whether a host has keys that no earlier removal has retired. */
+  public boolean areHeldBy(Host host) {
+    return !EncryptedServices.of(host).isEmpty()
+        && (!retired.removed().contains(host.name())
+            || !EncryptedServices.started(planContext, host).isEmpty());
+  }
+
+  /**
+   * Returns the record that the present keys must be retired, for every member.
+   *
+   * @param removed the hosts that leave for good
+   */
+  public Resource retirementRecord(Set<String> removed) {
+    Set<String> all = new TreeSet<>(retired.removed());
+    all.addAll(removed);
+    return new RetiredKeys(Math.max(retired.generation(), stage.used().number()), all).file();
+  }
+
+  /** Returns the record without removed hosts that are members again; empty if there are none. */
+  public Optional<Resource> recordWithoutMembers() {
+    Set<String> absent = new TreeSet<>(retired.removed());
+    return absent.removeAll(Set.copyOf(members()))
+        ? Optional.of(new RetiredKeys(retired.generation(), absent).file())
+        : Optional.empty();
+  }
+
+  /** Warns if members accept keys that must be retired. */
+  void check(Findings findings) {
+    Reason reason = due();
+    if (reason != null) {
+      new HostCheck(findings, started.get(0).host().name(), CHECK)
+          .warning(
+              reason.text(),
+              "members refuse them only after rolling restarts",
+              "Run install, which carries them out.");
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.groundwork.controller.component.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.kafka.ClientFiles;
+import io.groundwork.controller.fixture.Kafka4Install;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A running cluster with encrypted connections, whose services keep the files of their start. */
+public final class EncryptedCluster {
+  private static final String SECURITY = "/components/security";
+
+  private final PlanContextBuilder cluster;
+  private final Path folder;
+
+  /** What each service was started with, by host, service and purpose of the key. */
+  private final Map<String, TlsParty> running = new TreeMap<>();
+
+  private EncryptedCluster(PlanContextBuilder cluster, Path folder) {
+    this.cluster = cluster;
+    this.folder = folder;
+    cluster.set(SECURITY, "{encryption: required, authority: " + folder + "}");
+    cluster.set(SECURITY + "/users", "{app: {login: certificate}, web: {login: certificate}}");
+    List<Finding> unused = cluster.preflight(SecuritySettings.NAME);
+  }
+
+  /** Returns three hosts with brokers and controllers, whose authority is in this folder. */
+  public static EncryptedCluster kafka4(Path folder) {
+    EncryptedCluster all = new EncryptedCluster(PlanContextBuilder.kafka4(), folder);
+    new Kafka4Install(all.cluster).complete("node1", "node2", "node3");
+    return all.restart();
+  }
+
+  /** Returns three hosts with brokers and ZooKeeper. */
+  static EncryptedCluster kafka3(Path folder) {
+    return new EncryptedCluster(PlanContextBuilder.threeNodes(), folder).restart();
+  }
+
+  /** Makes it a cluster that version 1.0.0 installed. */
+  public EncryptedCluster ofFirstRelease() {
+    for (Host host : EncryptedServices.hosts(cluster.inventory())) {
+      EncryptedServices.of(host)
+          .forEach(service -> cluster.facts(host.name()).file(StartedKeys.evidence(service), ""));
+    }
+    return restart();
+  }
+
+  public PlanContextBuilder hosts() {
+    return cluster;
+  }
+
+  ClusterKeys keys() {
+    return ClusterKeys.of(cluster.planContext());
+  }
+
+  /** Restarts all services with the present stage. */
+  EncryptedCluster restart() {
+    PlanContext present = cluster.planContext();
+    cluster.hosts().forEach(host -> start(present, host));
+    return this;
+  }
+
+  /** Carries out the rolling restarts that are due, and returns their number. */
+  int retire() {
+    int rounds = 0;
+    for (; keys().due() != null && rounds < 10; rounds++) {
+      PlanContext next = keys().nextStage();
+      for (String host : cluster.hosts()) {
+        start(next, host);
+        assertRestartedMemberIsInTouch(host);
+      }
+    }
+    return rounds;
+  }
+
+  private void assertRestartedMemberIsInTouch(String host) {
+    for (String other : cluster.hosts()) {
+      for (String key : running.keySet()) {
+        if (key.startsWith(host + " ")
+            && !other.equals(host)
+            && !key.endsWith("kafka zookeeper.pem")) {
+          TlsParty own = running.get(key);
+          TlsParty peer = Objects.requireNonNull(running.get(key.replace(host, other)));
+          assertThat(own.reaches(peer) && peer.reaches(own)).as(key + " and " + other).isTrue();
+        }
+      }
+    }
+  }
+
+  /** Starts the services of a host with the files that a context plans. */
+  void start(PlanContext planned, String name) {
+    Host host = cluster.host(name);
+    for (String service : EncryptedServices.of(host)) {
+      Map<String, String> files = files(planned, service, name);
+      String record = ServiceStartRecord.copyPath(service + ".service", "");
+      for (String path :
+          PlanContextBuilder.component(SecuritySettings.NAME)
+              .requirements(cluster.inventory(), host)
+              .evidencePaths()) {
+        if (path.startsWith(record + "/")) {
+          record(name, path, path.substring(record.length()), files);
+        }
+      }
+      for (String key : List.of("host.pem", "zookeeper.pem")) {
+        if (files.containsKey("/etc/" + service + "/" + key)) {
+          running.put(name + " " + service + " " + key, party(files, service, key));
+        }
+      }
+    }
+  }
+
+  private void record(String host, String evidence, String source, Map<String, String> files) {
+    String[] parts = source.split("#", 2);
+    String content = files.get(parts[0]);
+    if (content != null) {
+      Stream<String> lines =
+          content.lines().filter(l -> parts.length < 2 || l.startsWith(parts[1]));
+      cluster.facts(host).file(evidence, lines.collect(Collectors.joining("\n")));
+    }
+  }
+
+  /** Returns the content of the files that a context plans for a service, by path. */
+  static Map<String, String> files(PlanContext planned, String service, String host) {
+    Map<String, String> files = new TreeMap<>();
+    for (Phase phase : PlanContextBuilder.component(service).phases(planned)) {
+      for (Resource resource : phase.resourcesByHost().getOrDefault(host, List.of())) {
+        if (resource instanceof File file) {
+          files.put(file.path(), file.content());
+        } else if (resource instanceof Unit unit) {
+          files.put(unit.startupFile(), unit.content());
+        }
+      }
+    }
+    return files;
+  }
+
+  private static TlsParty party(Map<String, String> files, String service, String key) {
+    String setting = "ssl.truststore.location=";
+    String trusted =
+        key.equals("zookeeper.pem")
+            ? "/etc/" + service + "/zookeeper-authority.pem"
+            : files.values().stream()
+                .flatMap(String::lines)
+                .filter(line -> line.startsWith(setting))
+                .findFirst()
+                .orElseThrow()
+                .substring(setting.length());
+    return new TlsParty(
+        Objects.requireNonNull(files.get("/etc/" + service + "/" + key)),
+        Objects.requireNonNull(files.get(trusted)));
+  }
+
+  /** Returns a service as it was started. */
+  TlsParty running(String host, String service, String key) {
+    return Objects.requireNonNull(running.get(host + " " + service + " " + key));
+  }
+
+  /** Returns a Kafka process once it has read the present files again, without a restart. */
+  TlsParty reloaded(String host, String service) {
+    return party(files(cluster.planContext(), service, host), service, "host.pem");
+  }
+
+  /** Returns a user with the files that it would get now. */
+  TlsParty client(String user) {
+    Map<String, String> files = ClientFiles.of(cluster.inventory(), user, folder);
+    return new TlsParty(
+        Objects.requireNonNull(files.get("client.pem")),
+        Objects.requireNonNull(files.get("authority.pem")));
+  }
+
+  /** Gives all hosts a record of retired keys. */
+  public void write(Resource record) {
+    for (String host : cluster.hosts()) {
+      for (String evidence : RetiredKeys.EVIDENCE) {
+        record(host, evidence, evidence, Map.of(RetiredKeys.PATH, ((File) record).content()));
+      }
+    }
+  }
+}
