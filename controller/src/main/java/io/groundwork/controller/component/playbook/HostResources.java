@@ -222,6 +222,7 @@ final class HostResources {
     if (!text.error().isEmpty()) {
       report(entry, text.error(), "paths are relative to the folder of the playbook");
     }
+    text.traceOfWindows(file).ifPresent(problems);
     return from.template() == null
         ? text.text()
         : variables.fill(

@@ -18,6 +18,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Problem.Severity;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -82,6 +83,9 @@ public final class PlaybookComponent implements Component {
             host,
             (entry, archive) -> planContext.archive(location(entry, archive)),
             problem -> {
+              if (problem.severity() == Severity.WARNING) {
+                return; // The validation has reported it.
+              }
               throw new InvalidInputException(
                   problem.file() + ":" + problem.line(),
                   problem.message(),

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,22 @@ final class PlaybookFiles {
    *
    * @param error why there is none; empty if there is
    */
-  record LocalText(String text, String error) {}
+  record LocalText(String text, String error) {
+
+    /** Returns a warning if the text has what Windows adds, and what programs of Linux misread. */
+    Optional<Problem> traceOfWindows(Path file) {
+      String trace;
+      if (text.startsWith("\uFEFF")) {
+        trace = "the file begins with a byte order mark, which the hosts get, too";
+      } else if (text.startsWith("#!") && text.contains("\r\n")) {
+        trace = "this script has the line ends of Windows, with which it does not start";
+      } else {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Problem(file, 1, 1, Problem.Severity.WARNING, trace, "convert it: dos2unix " + file));
+    }
+  }
 
   /** A playbook with all problems of its content. */
   record ParsedPlaybook(List<ParsedPlay> plays, List<Problem> problems) {}

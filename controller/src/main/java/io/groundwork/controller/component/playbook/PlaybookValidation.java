@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,13 @@ final class PlaybookValidation {
     List<Host> hosts = inventory.with(PlaybookSettings.COMPONENT);
     new SettingProblems(inventory, problems, PlaybookSettings.COMPONENT)
         .check(this::missingPlaybook, "files");
+    Set<Path> checked = new HashSet<>();
     for (Host host : hosts) {
       for (Path file : playbooks.playbooks(host)) {
-        found.addAll(playbooks.files().playbook(file).problems());
-        playbooks.files().playbook(file).plays().forEach(this::checkHosts);
+        if (checked.add(file)) {
+          found.addAll(playbooks.files().playbook(file).problems());
+          playbooks.files().playbook(file).plays().forEach(this::checkHosts);
+        }
       }
       checkDuplicates(playbooks.resources(host, this::archive, found::add));
     }

@@ -72,6 +72,17 @@ class PlaybookComponentTest {
   }
 
   @Test
+  void aScriptFromWindowsIsNamedAndCopiedAsItIs() throws IOException {
+    file("tool.sh", "#!/bin/sh\r\ntrue\r\n");
+    resources("      - file: {path: /usr/local/bin/tool, source: tool.sh}\n");
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("tool.sh:1:1", "line ends of Windows");
+    assertThat(content("/usr/local/bin/tool")).isEqualTo("#!/bin/sh\r\ntrue\r\n");
+  }
+
+  @Test
   void aPlaybookOfAnsibleIsNamed() throws IOException {
     file("own.yaml", "- hosts: all\n  tasks:\n    - apt: {name: cron}\n");
     assertThat(problems()).containsExactly("own.yaml:1:1: this is a playbook of Ansible");
