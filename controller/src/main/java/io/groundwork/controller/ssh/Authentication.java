@@ -94,6 +94,7 @@ final class Authentication {
       next =
           "Check ssh.user, and that the authorized_keys file of this user contains the key, or set"
               + " another key."
+              + keyTypeHint()
               + (problems.isEmpty() ? "" : " " + problems.get(0).nextStep());
     } else if (!problems.isEmpty()) {
       what = problems.get(0).what();
@@ -104,6 +105,14 @@ final class Authentication {
       next = "Set ssh.key, ssh.agent or ssh.password in the inventory.";
     }
     return new SessionException(sshTarget.host(), what, why, next + " " + sshTarget.configHint());
+  }
+
+  /** Names a cause that looks like a missing entry in authorized_keys. */
+  private String keyTypeHint() {
+    return identities.inOrder().stream()
+            .anyMatch(each -> each.key().type().startsWith("ssh-ed25519"))
+        ? " A host with only FIPS algorithms refuses keys of type ed25519: use RSA or ECDSA there."
+        : "";
   }
 
   private String rejected() {

@@ -117,7 +117,22 @@ final class HostKeyCheck implements HostKeyVerifier {
             .filter(entry -> entry.key().type().equals(presented.type()))
             .findFirst()
             .orElse(trusted.keys().get(0));
-    return changed(other, presented);
+    return other.key().type().equals(presented.type())
+        ? changed(other, presented)
+        : otherType(other, presented);
+  }
+
+  /** Known types are requested first, so the host offers none of them. */
+  private SessionException otherType(Entry entry, HostKey presented) {
+    SessionException changed = changed(entry, presented);
+    return new SessionException(
+        sshTarget.host(),
+        changed.what(),
+        changed.why() + ", a type of key that the host no longer offers",
+        "If only its algorithms were restricted, as for FIPS, compare the fingerprint with ssh-keygen -lf on the host, and add this key to "
+            + entry.file()
+            + ". "
+            + changed.nextStep());
   }
 
   private SessionException invalid(Entry authority, String fault) {

@@ -30,6 +30,7 @@ import net.schmizz.sshj.common.SecurityUtils;
 import net.schmizz.sshj.signature.SignatureRSA;
 import net.schmizz.sshj.transport.compression.NoneCompression;
 import net.schmizz.sshj.transport.kex.Curve25519SHA256;
+import net.schmizz.sshj.transport.kex.DHGexSHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
 import net.schmizz.sshj.transport.random.JCERandom;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
@@ -74,6 +75,7 @@ final class SshAlgorithms extends ConfigImpl {
             new ECDHNistP.Factory384(),
             DHGroups.Group14SHA256(),
             DHGroups.Group16SHA512(),
+            new DHGexSHA256.Factory(),
             new ExtInfoClientFactory()));
     setKeyAlgorithms(plainKeys());
     // HostKeyCheck verifies them, so that a known key still counts if its certificate does not.

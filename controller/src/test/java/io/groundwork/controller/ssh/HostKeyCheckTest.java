@@ -81,7 +81,11 @@ class HostKeyCheckTest {
     PublicKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPublic();
     write("10.7.0.1 " + line(rsa));
 
-    assertThat(verify(HOP, HostKeys.ACCEPT_NEW, key).what()).isEqualTo("host key changed");
+    SessionException refusal = verify(HOP, HostKeys.ACCEPT_NEW, key);
+
+    assertThat(refusal.what()).isEqualTo("host key changed");
+    assertThat(refusal.why()).contains("ssh-rsa", "no longer offers");
+    assertThat(refusal.nextStep()).contains("FIPS", "man-in-the-middle");
   }
 
   @Test

@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
+import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.keyboard.InteractiveChallenge;
 import org.apache.sshd.server.auth.keyboard.KeyboardInteractiveAuthenticator;
@@ -94,6 +96,11 @@ public final class LoopbackSshd implements AutoCloseable {
             return answers.size() == 1 && answers.get(0).equals(passwords.get(user));
           }
         });
+  }
+
+  /** Allows no other key exchange than this one. */
+  public void requireKeyExchange(BuiltinDHFactories only) {
+    server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(only)));
   }
 
   public void run(CommandProgram next) {
