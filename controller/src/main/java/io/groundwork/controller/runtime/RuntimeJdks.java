@@ -64,14 +64,14 @@ public final class RuntimeJdks {
       RuntimeImage.delete(unpacking);
       Files.createDirectories(unpacking);
       tar(file, unpacking);
-      Files.move(unpacking, home, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(unpacking.resolve(file.topDirectory()), home, StandardCopyOption.ATOMIC_MOVE);
     }
     return home;
   }
 
   private void tar(ArchiveFile file, Path directory) throws IOException {
     Process tar =
-        new ProcessBuilder(List.of("tar", "-xz", "--strip-components=1", "--no-same-owner"))
+        new ProcessBuilder(List.of("tar", "-xz", "--no-same-owner"))
             .directory(directory.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
