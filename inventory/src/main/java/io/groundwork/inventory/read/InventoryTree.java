@@ -74,6 +74,7 @@ final class InventoryTree {
   }
 
   private @Nullable YamlMap top(@Nullable Path file, String text, ProblemList problems) {
+    HostLines.check(file, text);
     ProblemList syntax = problems.ofSameFile();
     YamlDocument document = YamlReader.document(file, text, syntax);
     YamlNode root = document == null ? null : TemplateKeys.remove(document, TOP_KEYS);

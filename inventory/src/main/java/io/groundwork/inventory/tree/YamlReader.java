@@ -76,7 +76,7 @@ public final class YamlReader {
       @Nullable Path file, String written, ProblemList problems) {
     ProblemList found = problems.ofSameFile();
     try {
-      checkLines(written);
+      checkSize(written);
       String text = YamlBlanks.normalize(written, problems);
       YamlDocument document = text == null ? null : new YamlReader(file, text, found).stream();
       problems.addAll(found);
@@ -90,9 +90,14 @@ public final class YamlReader {
     return null;
   }
 
-  /** SnakeYAML's time grows with the square of a line's length. */
-  private static void checkLines(String text) {
+  /**
+   * Refuses what would take seconds to parse: SnakeYAML's time grows with the square of a line's
+   * length. Lines and commas stand for the values.
+   */
+  private static void checkSize(String text) {
     if (text.length() > InputLimit.LINE.most()) {
+      long values = text.chars().filter(c -> c == '\n' || c == ',').count();
+      InputLimit.NODES.check(values, SourceLocation.START);
       String[] lines = SourceLocation.lines(text);
       for (int i = 0; i < lines.length; i++) {
         InputLimit.LINE.check(lines[i].length(), new SourceLocation(i + 1, 1));

@@ -65,6 +65,10 @@ class InputLimitsTest {
         arguments(named("aliases", aliases), "1,000,000 values"),
         arguments(named("variables", variables), "16,777,216 characters"),
         arguments(named("hosts", hosts), "20,000 hosts"),
+        arguments(
+            named("blocks", "hosts:\n" + lines(20_001, i -> "  k" + i + ": {}") + "not: [parsed"),
+            "20002:3 there are more than 20,000 hosts"),
+        arguments(named("values", "- a\n".repeat(1_000_001)), "1,000,000 values"),
         arguments(named("range", brokers(999_999_999, 1, "")), "20000 numbers"),
         arguments(named("settings", brokers(2000, 1000, "properties: {a: b}")), "1,500,000"));
   }
