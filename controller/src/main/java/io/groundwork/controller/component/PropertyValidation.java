@@ -103,16 +103,22 @@ public record PropertyValidation(
     }
     String value = written.value();
     boolean isFilledIn = value.contains("${") && written.hasProviders();
-    return isFilledIn || definition.accepts(value)
-        ? null
-        : new Violation(
-            shown(name, value, definition, inventory) + " is not valid for " + name,
-            definition.expected());
+    if (isFilledIn || definition.accepts(value)) {
+      return null;
+    }
+    String meant = PropertySpelling.value(name, value);
+    return new Violation(
+        shown(name, value, definition, inventory) + " is not valid for " + name,
+        meant != null && definition.accepts(meant) ? "write " + meant : definition.expected());
   }
 
   /** Explains why a release does not have a property. */
   private Violation unknown(String message, String prefix, String property, Version release) {
     List<PropertyDefinition> others = definitions.of(property);
+    String ofImage = PropertySpelling.name(property);
+    if (property.startsWith("KAFKA_") && definitions.find(ofImage, release) != null) {
+      return Violation.warning(message, "this is a variable of container images; write " + ofImage);
+    }
     if (others.isEmpty()) {
       String similar = definitions.similar(property, release);
       return similar == null

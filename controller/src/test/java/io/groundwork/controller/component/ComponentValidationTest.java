@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks each validation rule of the components, and the position in the inventory that it reports.
@@ -265,6 +267,17 @@ class ComponentValidationTest {
         .containsExactlyInAnyOrder(
             "components.kafka.version: version 3.9 lacks its last number",
             "components.zookeeper.version: version 3.8 lacks its last number");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "properties, '{log.segment.bytes: 1GB}', [write 1073741824]",
+    "properties, '{log.retention.hours: 7d}', [write 168]",
+    "version, 2.13-3.9.1, [write 3.9.1]"
+  })
+  void theHintIsTheValueAsKafkaNeedsIt(String key, String value, String hint) {
+    setting("kafka/" + key, value);
+    assertThat(cluster.validate().messagesWithHint()).singleElement().asString().endsWith(hint);
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host.Ssh;
 import io.groundwork.inventory.Host.Sudo;
 import io.groundwork.inventory.bind.Binder;
+import io.groundwork.inventory.bind.DidYouMean;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.bind.UnknownKeys;
@@ -12,7 +13,9 @@ import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster's ssh, sudo and components blocks, which hosts inherit. They are validated once. */
@@ -24,6 +27,7 @@ final class ClusterDefaults {
   private final Binder binder;
   private final ProblemList problems;
   private final Map<String, YamlMap> components = new HashMap<>();
+  private final Set<String> misspelt = new HashSet<>();
   private final YamlMap top;
   private final YamlMap ssh;
   private final YamlMap sudo;
@@ -64,11 +68,11 @@ final class ClusterDefaults {
     return components.containsKey(name);
   }
 
-  /** Checks whether the component's block could not be read, which is reported. */
+  /** Checks whether the component's block could not be read or is misspelt, which is reported. */
   boolean isUnreadable(String name) {
     YamlMap.Entry all = top.entry("components");
     YamlMap.Entry own = all != null && all.value() instanceof YamlMap map ? map.entry(name) : all;
-    return own != null && own.value() instanceof UnreadableNode;
+    return own == null ? misspelt.contains(name) : own.value() instanceof UnreadableNode;
   }
 
   /**
@@ -110,6 +114,10 @@ final class ClusterDefaults {
       String name = e.getKey();
       ComponentSchema schema = componentSchemas.find(name);
       if (schema == null) {
+        String meant = DidYouMean.suggest(name, componentSchemas.names());
+        if (meant != null) {
+          misspelt.add(meant);
+        }
         UnknownKeys.report(
             name, e.getValue().keyLocation(), "components", componentSchemas.names(), problems);
         continue;

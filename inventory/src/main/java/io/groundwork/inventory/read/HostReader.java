@@ -179,6 +179,9 @@ final class HostReader {
       if (text.indexOf('[') > 0) {
         return "a range of addresses needs a range of host names, such as node[1-3]";
       }
+      if (text.endsWith(".")) {
+        return "write the name without the dot at its end";
+      }
       if (text.startsWith("[")) {
         return "write the IPv6 address in quotes, without brackets";
       }

@@ -61,7 +61,10 @@ final class SyntaxProblem {
   private boolean reportPasted(SourceLocation location, SyntaxWords words) {
     String[] lines = SourceLocation.lines(text);
     int last = Math.min(location.line(), lines.length) - 1;
-    boolean looksBack = words == SyntaxWords.VALUES || words == SyntaxWords.DOCUMENT;
+    boolean looksBack =
+        words == SyntaxWords.VALUES
+            || words == SyntaxWords.DOCUMENT
+            || words == SyntaxWords.FLOW_MAP;
     for (int i : looksBack ? List.of(previous(lines, last), last) : List.of(last)) {
       if (i < 0) {
         continue;

@@ -43,6 +43,8 @@ class PastedInventoryTest {
         arguments(CLEAN + "\uFEFFssh: {}\n", ERROR, "9:1 a byte order mark", "delete"),
         arguments(with("heap: 1g\u200b"), ERROR, "9:11 heap:", "ends with a zero-width space"),
         arguments(with("heap\u200b: 1g"), ERROR, "9:5 kafka: unknown key", "zero-width space"),
+        arguments(CLEAN.replace("jdk:", "jdk\u200b:"), ERROR, "5:3", "zero-width space"),
+        arguments("{\n  // ours\n  \"cluster\": \"c\"\n}", ERROR, "2:3", "a comment begins with #"),
         arguments(with("rack: a\u00a0b"), WARNING, "9:11", "(U+00A0) as character 2"),
         arguments(CLEAN + "ssh: {user: ops\u00a0}", ERROR, "9:13 user", "a no-break space"),
         arguments(with("rack: “a”"), WARNING, "9:11", "begins with a typographic quote"),

@@ -51,10 +51,18 @@ final class KafkaValidation {
     KafkaPropertyValidation.check(inventory, settings);
     KafkaProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());
     checkIds(inventory, problems);
-    checkCluster(inventory, problems);
+    if (inventory.with(Broker.NAME).stream()
+        .allMatch(h -> KafkaSettings.unsupported(of(h).version()) == null)) {
+      checkCluster(inventory, problems);
+    }
   }
 
   private static @Nullable Violation version(Version version) {
+    if (version.text().matches("2\\.1[23]-\\d.*")) {
+      return new Violation(
+          "version " + version + " begins with the version of Scala",
+          "write " + version.text().substring(version.text().indexOf('-') + 1));
+    }
     Violation unsupported = KafkaSettings.unsupported(version);
     return unsupported == null ? SettingRules.release(version) : unsupported;
   }
