@@ -190,7 +190,7 @@ public final class InstallCommand extends HostCommand {
    */
   private ClusterPlan preflightAndPlan(
       RunContext context, Preflight preflight, PlanContext planContext) {
-    if (!preflight.checkLive(planContext)) {
+    if (!new LiveCheckRunner(context).checkEdits(planContext)) {
       throw new RunAbortedException("preflight checks failed");
     }
     ClusterPlan plan = new Planner(context).plan(planContext);

@@ -80,7 +80,7 @@ public final class PlanCommand extends HostCommand {
     }
     Preflight preflight = new Preflight(context);
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.READ);
-    if (!preflight.checkFacts(all) || !preflight.checkLive(all)) {
+    if (!preflight.checkFacts(all) || !new LiveCheckRunner(context).checkEdits(all)) {
       throw new RunAbortedException("preflight checks failed");
     }
     preflight.reportVulnerabilities(all);

@@ -42,7 +42,7 @@ public final class VerifyCommand extends HostCommand {
     Preflight preflight = new Preflight(context);
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.VERIFY);
     preflight.checkFacts(all);
-    preflight.checkLive(all);
+    new LiveCheckRunner(context).checkEdits(all);
     preflight.reportVulnerabilities(all);
     Planner planner = new Planner(context);
     ClusterPlan plan = preflight.observeReadOnly(all, planner::plan);

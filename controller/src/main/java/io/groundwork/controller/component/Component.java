@@ -50,12 +50,6 @@ public interface Component {
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {}
 
   /**
-   * Checks the inventory against what the running cluster reports, before anything is changed.
-   * Errors stop the run. A cluster that does not answer is no error here: install may repair it.
-   */
-  default void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {}
-
-  /**
    * Warns of what will stop working at a known time, such as a certificate that expires. Part of
    * the preflight checks, and of {@code status}.
    */

@@ -4,6 +4,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,22 @@ import org.jspecify.annotations.Nullable;
 public interface LiveChecks {
   /** No checks. */
   LiveChecks NONE = new LiveChecks() {};
+
+  /** Returns checks that consist of {@link #checkEdits} alone. */
+  static LiveChecks ofEdits(BiConsumer<NodeQueries, Findings> check) {
+    return new LiveChecks() {
+      @Override
+      public void checkEdits(NodeQueries nodeQueries, Findings findings) {
+        check.accept(nodeQueries, findings);
+      }
+    };
+  }
+
+  /**
+   * Checks that the running cluster can follow the inventory, before anything is planned. A cluster
+   * that does not answer is no error here: install may repair it.
+   */
+  default void checkEdits(NodeQueries nodeQueries, Findings findings) {}
 
   /**
    * Checks that the service on a host would start, before anything is changed.

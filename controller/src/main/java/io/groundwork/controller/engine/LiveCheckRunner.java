@@ -26,6 +26,24 @@ public final class LiveCheckRunner {
   }
 
   /**
+   * Reports the edits of the inventory that the running clusters cannot follow.
+   *
+   * @return whether there are none
+   */
+  public boolean checkEdits(PlanContext planContext) {
+    List<Finding> findings =
+        await(
+            context.runInputs().components().values().stream()
+                .filter(
+                    each ->
+                        isSelected(each) && !planContext.hostsWith(each.schema().name()).isEmpty())
+                .map(component -> component.liveChecks(planContext))
+                .map(checks -> start(found -> checks.checkEdits(context.sessionPool(), found)))
+                .toList());
+    return RestartRisks.report(context, findings);
+  }
+
+  /**
    * Reports the files that a plan deletes, and the services that would not start afterwards.
    *
    * @return whether all would start

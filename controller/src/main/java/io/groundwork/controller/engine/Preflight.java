@@ -249,24 +249,6 @@ public final class Preflight {
   }
 
   /**
-   * Checks the inventory against the running clusters of the selected components and reports all
-   * findings.
-   *
-   * @return whether there was no error
-   */
-  public boolean checkLive(PlanContext planContext) {
-    Findings findings = new Findings();
-    for (Component component : runInputs.components().values()) {
-      String name = component.schema().name();
-      if (context.scope().selectedComponents().contains(name)
-          && !planContext.hostsWith(name).isEmpty()) {
-        component.preflightLive(planContext, context.sessionPool(), findings);
-      }
-    }
-    return reportFindings(findings);
-  }
-
-  /**
    * Checks the inventory against the conditions of the hosts and reports all findings.
    *
    * @return whether there was no error

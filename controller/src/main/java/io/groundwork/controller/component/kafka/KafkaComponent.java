@@ -11,7 +11,6 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -106,16 +105,6 @@ public final class KafkaComponent implements ClusteredComponent {
     KafkaPreflight.check(planContext, findings);
     Brokers.of(planContext)
         .ifPresent(brokers -> new BrokerEdits(planContext, brokers, findings).check());
-  }
-
-  @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    Brokers.of(planContext)
-        .ifPresent(
-            brokers -> {
-              new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
-              UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
-            });
   }
 
   @Override

@@ -14,6 +14,21 @@ import java.util.Collection;
  */
 public record KafkaLiveChecks(PlanContext planContext, String component) implements LiveChecks {
   @Override
+  public void checkEdits(NodeQueries nodeQueries, Findings findings) {
+    if (component.equals(Controllers.NAME)) {
+      Controllers.of(planContext)
+          .ifPresent(all -> new VoterEdits(planContext, all, findings).check(nodeQueries));
+    } else {
+      Brokers.of(planContext)
+          .ifPresent(
+              brokers -> {
+                new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
+                UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
+              });
+    }
+  }
+
+  @Override
   public void checkStart(
       Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
     PropertyClasses.gate(planContext, component, host)

@@ -11,7 +11,6 @@ import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -118,12 +117,6 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return new KafkaLiveChecks(planContext, Controllers.NAME);
-  }
-
-  @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    Controllers.of(planContext)
-        .ifPresent(all -> new VoterEdits(planContext, all, findings).check(nodeQueries));
   }
 
   @Override

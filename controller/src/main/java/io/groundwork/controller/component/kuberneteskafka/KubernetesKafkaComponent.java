@@ -2,11 +2,10 @@ package io.groundwork.controller.component.kuberneteskafka;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
-import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
@@ -82,14 +81,17 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload {
   }
 
   @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-    KubernetesKafka.service(planContext.inventory())
-        .ifPresent(
-            service -> {
-              objects.checkNamespace(NAME, service, findings);
-              ChrootChange.find(objects, service).ifPresent(findings::add);
-            });
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return LiveChecks.ofEdits(
+        (nodeQueries, findings) -> {
+          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+          KubernetesKafka.service(planContext.inventory())
+              .ifPresent(
+                  service -> {
+                    objects.checkNamespace(NAME, service, findings);
+                    ChrootChange.find(objects, service).ifPresent(findings::add);
+                  });
+        });
   }
 
   @Override

@@ -2,9 +2,8 @@ package io.groundwork.controller.component.kuberneteszookeeper;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -44,12 +43,14 @@ public final class KubernetesZooKeeperComponent implements KubernetesWorkload {
   }
 
   @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    KubernetesZooKeeper.service(planContext.inventory())
-        .ifPresent(
-            service ->
-                new ClusterObjects(planContext, nodeQueries)
-                    .checkNamespace(NAME, service, findings));
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return LiveChecks.ofEdits(
+        (nodeQueries, findings) ->
+            KubernetesZooKeeper.service(planContext.inventory())
+                .ifPresent(
+                    service ->
+                        new ClusterObjects(planContext, nodeQueries)
+                            .checkNamespace(NAME, service, findings)));
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.groundwork.agent.resource.Exports;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
-import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
@@ -71,8 +71,10 @@ public final class NfsComponent implements Component {
   }
 
   @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    WithdrawnExports.checkVolumes(planContext, nodeQueries, findings);
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return LiveChecks.ofEdits(
+        (nodeQueries, findings) ->
+            WithdrawnExports.checkVolumes(planContext, nodeQueries, findings));
   }
 
   @Override

@@ -7,10 +7,9 @@ import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.PulsarTokens;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
-import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.KubernetesCluster;
@@ -75,11 +74,14 @@ public final class PulsarComponent implements KubernetesWorkload {
   }
 
   @Override
-  public void preflightLive(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    List<Host> hosts = PodPlacement.of(planContext.inventory(), NAME).hosts();
-    new PulsarVolumes(settings(hosts.get(0)), hosts)
-        .findEdit(new ClusterObjects(planContext, nodeQueries).claimedVolumes())
-        .ifPresent(findings::add);
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return LiveChecks.ofEdits(
+        (nodeQueries, findings) -> {
+          List<Host> hosts = PodPlacement.of(planContext.inventory(), NAME).hosts();
+          new PulsarVolumes(settings(hosts.get(0)), hosts)
+              .findEdit(new ClusterObjects(planContext, nodeQueries).claimedVolumes())
+              .ifPresent(findings::add);
+        });
   }
 
   @Override

@@ -140,7 +140,7 @@ class Kafka4EditTest {
             new Answer.AssignedPartitions(
                 List.of(0, 1),
                 List.of(new PartitionReplicas("orders", 0, List.of(0, 2), List.of(0))));
-    assertThat(FindingText.problems(cluster.preflightLive("kafka", brokers)))
+    assertThat(FindingText.problems(cluster.checkEdits("kafka", brokers)))
         .singleElement()
         .asString()
         .contains("kafka-members", "[2]", "orders-0");
@@ -218,7 +218,7 @@ class Kafka4EditTest {
 
   private List<String> live() {
     return FindingText.problems(
-        cluster.preflightLive(
+        cluster.checkEdits(
             CONTROLLER,
             (host, query) ->
                 query instanceof KafkaQuery.StoredVoters

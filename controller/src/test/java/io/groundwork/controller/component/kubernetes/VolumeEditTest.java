@@ -83,7 +83,7 @@ class VolumeEditTest {
   }
 
   private List<String> refused(String component) {
-    return FindingText.errors(cluster.preflightLive(component, nodeQueries)).stream()
+    return FindingText.errors(cluster.checkEdits(component, nodeQueries)).stream()
         .map(Finding::seen)
         .toList();
   }

@@ -95,9 +95,9 @@ class ZooKeeperEditTest {
         .forEach(
             host -> cluster.facts(host).withoutListeners().listener(2181, "zookeeper.service"));
     assertThat(problems()).isEmpty();
-    assertThat(cluster.preflightLive("kafka", nodeQueries)).hasSize(3);
+    assertThat(cluster.checkEdits("kafka", nodeQueries)).hasSize(3);
     directories.put("/other/cluster/id", "{\"id\":\"ours\"}");
-    assertThat(cluster.preflightLive("kafka", nodeQueries)).isEmpty();
+    assertThat(cluster.checkEdits("kafka", nodeQueries)).isEmpty();
   }
 
   @Test

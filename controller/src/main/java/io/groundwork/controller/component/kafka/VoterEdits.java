@@ -1,4 +1,4 @@
-package io.groundwork.controller.component.kafkacontroller;
+package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
@@ -8,11 +8,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.baseline.FirewallPorts;
-import io.groundwork.controller.component.kafka.Broker;
-import io.groundwork.controller.component.kafka.Controllers;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
-import io.groundwork.controller.component.kafka.RunningProcess;
-import io.groundwork.controller.component.kafka.StorageFormat;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
@@ -29,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * of the voters, rounded down, must still be there.
  */
 record VoterEdits(PlanContext planContext, Controllers controllers, Findings findings) {
+  private static final int QUORUM_MILLIS = 4000;
   private static final int MILLIS = 30_000;
 
   void check(NodeQueries nodeQueries) {
@@ -123,7 +120,7 @@ record VoterEdits(PlanContext planContext, Controllers controllers, Findings fin
     if (controllers.reachable().stream().noneMatch(each -> each.process().isListening())) {
       return;
     }
-    NodeQuery query = new KafkaQuery.Quorum(controllers.servers(), ControllerGate.MILLIS);
+    NodeQuery query = new KafkaQuery.Quorum(controllers.servers(), QUORUM_MILLIS);
     if (nodeQueries.ask(controllers.queryHost(), query) instanceof Answer.Quorum quorum) {
       List<String> unlisted =
           quorum.voters().stream()
