@@ -1,0 +1,63 @@
+package io.groundwork.controller.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.fixture.HostsYaml;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Edits the log directories and members of a running Kafka 4 cluster. No message may be lost. */
+@Tag(Suite.SETTINGS)
+@OnLab(value = LabState.KAFKA_4, eachTest = true)
+class DataEditsIT {
+  private static final String LOG_DIRS = "/hosts/node2/kafka/log_dirs";
+
+  private final Lab lab;
+  private final SettingEdits edits;
+  private HostsYaml inventory;
+  private String bootstrap;
+
+  DataEditsIT(Lab lab) {
+    this.lab = lab;
+    this.edits = new SettingEdits(lab);
+  }
+
+  @BeforeEach
+  void readInventory() {
+    inventory = lab.kafka4Inventory();
+    bootstrap = String.join(",", lab.brokers());
+  }
+
+  @Test
+  void logDirectoriesChangeOnlyWhileEveryMessageStays() throws Exception {
+    int kept = SettingEdits.messages(bootstrap, LabState.TOPIC);
+    edits.carryOut(inventory.set(LOG_DIRS, "[/data/1, /var/lib/kafka]"));
+    SettingEdits.fill(bootstrap, "alone", 1);
+    inventory.set("/components/kafka/unprotected", "[alone]");
+
+    assertThat(edits.refusal(inventory.set(LOG_DIRS, "[/var/lib/kafka]")))
+        .contains("data-gone: kafka.log_dirs no longer has /data/1", "alone-");
+    assertThat(
+            edits.refusal(
+                lab.kafka4Inventory()
+                    .set(LOG_DIRS, "[/data/1, /var/lib/kafka]")
+                    .remove("/hosts/node3")))
+        .contains("kafka-members: the cluster has the brokers [2]", "kafka-controller-members");
+
+    lab.asRoot(
+        "node2",
+        "systemctl stop kafka; shopt -s nullglob; for each in /var/lib/kafka/alone-*; do mv $each /data/1/; done; cp -a /data/1 /data/2");
+    edits.carryOut(inventory.set(LOG_DIRS, "[/data/2, /var/lib/kafka]"));
+    assertThat(edits.refusal(inventory.set(LOG_DIRS, "[/data/1, /var/lib/kafka]")))
+        .as("the former directory has an outdated copy")
+        .contains("data-gone: kafka.log_dirs no longer has /data/2");
+
+    edits.carryOut(inventory.set(LOG_DIRS, "[/data/2]"));
+    assertThat(edits.refusal(inventory.set(LOG_DIRS, "[/data/2, /var/lib/kafka]")))
+        .contains("log-dirs: /data/2 and /var/lib/kafka hold the same partitions");
+
+    assertThat(SettingEdits.messages(bootstrap, "alone")).isEqualTo(400);
+    assertThat(SettingEdits.messages(bootstrap, LabState.TOPIC)).isEqualTo(kept);
+  }
+}
