@@ -49,7 +49,33 @@ final class YamlBlanks {
       return text;
     }
     YamlBlanks blanks = new YamlBlanks(text);
-    return blanks.reportInvisible(problems) ? null : blanks.withoutTabs();
+    if (blanks.reportInvisible(problems)) {
+      return null;
+    }
+    return text.indexOf('\t') < 0 || isAccepted(text) ? text : blanks.withoutTabs();
+  }
+
+  /** Checks whether SnakeYAML takes the text as it is. Its tabs are then parts of values. */
+  private static boolean isAccepted(String text) {
+    try {
+      Scanner scanner = new ScannerImpl(new StreamReader(text), YamlReader.options());
+      int depth = 0;
+      while (depth <= InputLimit.DEPTH.most() && !scanner.checkToken(Token.ID.StreamEnd)) {
+        depth += nesting(scanner.getToken());
+      }
+      return true;
+    } catch (YAMLException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** Returns 1 for an opening brace or bracket, and -1 for a closing one. */
+  private static int nesting(Token token) {
+    return switch (token.getTokenId()) {
+      case FlowMappingStart, FlowSequenceStart -> 1;
+      case FlowMappingEnd, FlowSequenceEnd -> -1;
+      default -> 0;
+    };
   }
 
   /** Line separators are line ends in YAML, so they stay. */
@@ -70,11 +96,9 @@ final class YamlBlanks {
         int start = token.getStartMark().getIndex();
         scanned = Math.max(scanned, token.getEndMark().getIndex());
         blockTokens.set(start, depth <= 0);
-        switch (token.getTokenId()) {
-          case FlowMappingStart, FlowSequenceStart -> depth++;
-          case FlowMappingEnd, FlowSequenceEnd -> depth--;
-          case Scalar -> markValue((ScalarToken) token);
-          default -> {}
+        depth += nesting(token);
+        if (token instanceof ScalarToken value) {
+          markValue(value);
         }
       }
       scanned = written.length;

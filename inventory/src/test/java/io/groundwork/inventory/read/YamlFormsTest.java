@@ -95,6 +95,12 @@ class YamlFormsTest {
   }
 
   @Test
+  void aBlockThatBeginsWithATabKeepsAllItsTabs() {
+    assertThat(kafka("rack: |\n        \tfirst\n        second:\tthird").rack())
+        .isEqualTo("\tfirst\nsecond:\tthird\n");
+  }
+
+  @Test
   void jsonIsReadWithItsEscapes() {
     LoadResult result =
         load(
