@@ -2,14 +2,22 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event;
 import io.groundwork.inventory.Secret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CorrectedPasswordsTest {
   private static final String OTHER = "has another password";
@@ -31,6 +39,26 @@ class CorrectedPasswordsTest {
         .asString()
         .contains("the password of orders changes", "byte order mark")
         .doesNotContain("rked-1");
+  }
+
+  @Test
+  void planNamesTheHostWhereAPasswordFromAMarkedFileChanges(@TempDir Path folder)
+      throws IOException {
+    Path password = Files.writeString(folder.resolve("password"), "\uFEFFkey-secret\r\n");
+    PlanContextBuilder cluster = PlanContextBuilder.threeNodes();
+    cluster.set("/components/kafka/properties", "{ssl.key.password: '${file:" + password + "}'}");
+    File properties = cluster.file("/etc/kafka/server.properties", "kafka", "node2");
+    RunScenario scenario = new RunScenario(cluster);
+    scenario.nodes.values().forEach(node -> node.answers = query -> new Answer.Tree(Map.of()));
+    scenario.nodes.get("node2").differs(properties, "content", "masked", "masked");
+
+    scenario.run(new PlanCommand());
+
+    assertThat(properties.content()).contains("ssl.key.password=key-secret\n");
+    assertThat(scenario.events(Event.Note.class))
+        .filteredOn(note -> note.text().contains("byte order mark"))
+        .extracting(Event.Note::host)
+        .containsExactly("node2");
   }
 
   @Test
