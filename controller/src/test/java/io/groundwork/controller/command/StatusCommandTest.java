@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(20)
 class StatusCommandTest {
@@ -91,6 +93,25 @@ class StatusCommandTest {
                 "keeper", "a", "away", Level.ERROR, "keeper.service is failed for 12 min"));
     assertThat(scenario.journal.of("gate quorum")).isEmpty();
     assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatDependsOnALostMajorityIsNotAsked(boolean isOnlySshDown) {
+    scenario.host("a", "keeper", "broker").facts.listener(1, "keeper.service");
+    scenario.host("b", "keeper").unreachable = "no route to host";
+    scenario.phase(
+        scenario.component("broker", "keeper"),
+        "Start",
+        false,
+        null,
+        List.of(scenario.open("broker", "in sync", null)));
+    quorum.set(isOnlySshDown ? new Verdict.Pass("two") : new Verdict.NotYet("no leader"));
+
+    assertThat(status())
+        .extracting(StatusLine::subject)
+        .contains("quorum", isOnlySshDown ? "in sync" : "not asked");
+    assertThat(scenario.journal.of("gate in sync")).hasSize(isOnlySshDown ? 1 : 0);
   }
 
   @Test

@@ -13,22 +13,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Describes what the running services report: offline directories, and overridden values. */
 final class ServiceReports {
   private ServiceReports() {}
 
   static List<StatusLine> lines(
-      RunContext context, PlanContext planContext, ServiceStates services) {
+      RunContext context,
+      PlanContext planContext,
+      ServiceStates services,
+      Predicate<String> canBeAsked) {
     LiveCheckRunner runner = new LiveCheckRunner(context);
     Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
     context
         .runInputs()
         .components()
         .forEach(
-            (name, component) ->
+            (name, component) -> {
+              if (canBeAsked.test(name)) {
                 answers.put(
-                    name, context.executor().start(() -> runner.ask(planContext, component))));
+                    name, context.executor().start(() -> runner.ask(planContext, component)));
+              }
+            });
     Set<Finding> shown = new HashSet<>();
     List<StatusLine> lines = new ArrayList<>();
     answers.forEach(

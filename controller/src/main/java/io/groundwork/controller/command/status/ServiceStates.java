@@ -71,6 +71,15 @@ final class ServiceStates {
             .allMatch(host -> planContext.facts().containsKey(host.name()));
   }
 
+  /** Returns whether the services of a component run on more than half of its hosts. */
+  boolean hasMajority(String component) {
+    long running =
+        planContext.hostsWith(component).stream()
+            .filter(host -> isServing(component, host.name()))
+            .count();
+    return running > planContext.inventory().with(component).size() / 2;
+  }
+
   /** The port may belong to a container that the unit has started. */
   private boolean isListening(Suspect service) {
     Facts facts = planContext.facts().get(service.host());

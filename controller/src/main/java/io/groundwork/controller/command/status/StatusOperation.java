@@ -67,23 +67,33 @@ public final class StatusOperation implements Operation {
             .distinct()
             .toList();
     ServiceStates services = new ServiceStates(context, planContext, gates);
+    LostMajorities lost =
+        new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
+    List<Phase> askable = phases.stream().filter(phase -> lost.spares(phase.component())).toList();
     // Questions to a cluster that is down would only wait for their time limits.
     List<Gate> answerable =
-        gates.stream().filter(gate -> !services.isDown(gate.component())).toList();
+        gates.stream()
+            .filter(gate -> !services.isDown(gate.component()) && lost.spares(gate.component()))
+            .toList();
     CompletableFuture<List<StatusLine>> verdicts =
         context.executor().start(() -> check(context, answerable));
     CompletableFuture<List<StatusLine>> stoppable =
-        context.executor().start(() -> new StoppableHosts(context, planContext, services).lines());
+        context
+            .executor()
+            .start(() -> new StoppableHosts(context, planContext, services).lines(lost::spares));
     CompletableFuture<List<StatusLine>> unprotected =
-        context.executor().start(() -> unprotected(context, phases, services));
+        context.executor().start(() -> unprotected(context, askable, services));
     CompletableFuture<List<StatusLine>> reports =
-        context.executor().start(() -> ServiceReports.lines(context, planContext, services));
+        context
+            .executor()
+            .start(() -> ServiceReports.lines(context, planContext, services, lost::spares));
     CompletableFuture<List<StatusLine>> disks =
         context.executor().start(() -> disks(context, planContext));
     List<StatusLine> lines = new ArrayList<>();
     String cluster = planContext.inventory().cluster();
     lines.addAll(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
     lines.addAll(services.lines());
+    lines.addAll(lost.lines());
     lines.addAll(HostExecutor.join(reports));
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stoppable));

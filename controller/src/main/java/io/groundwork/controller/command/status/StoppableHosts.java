@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Determines which members could stop now while the others keep their cluster available. */
 final class StoppableHosts {
@@ -33,7 +34,8 @@ final class StoppableHosts {
     this.services = services;
   }
 
-  List<StatusLine> lines() {
+  /** Returns the lines of the components that can be asked. */
+  List<StatusLine> lines(Predicate<String> canBeAsked) {
     List<StatusLine> lines = new ArrayList<>();
     context
         .runInputs()
@@ -41,7 +43,8 @@ final class StoppableHosts {
         .forEach(
             (name, component) -> {
               if (component instanceof ClusteredComponent clustered
-                  && context.scope().selectedComponents().contains(name)) {
+                  && context.scope().selectedComponents().contains(name)
+                  && canBeAsked.test(name)) {
                 lines.addAll(lines(name, clustered));
               }
             });

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
 import io.groundwork.controller.component.kafka.PropertyOverrides.OverridingValue;
+import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -226,11 +227,11 @@ final class ValuesInForce {
 
   /** Returns the advice with the command that removes a stored setting. */
   private static String removal(Member through, Setting setting) {
-    String directory = "/etc/" + through.component();
+    HostIdentity identity = new HostIdentity(through.component());
     String certificate =
         " --command-config <(printf '%s\\n' security.protocol=SSL ssl.keystore.type=PEM ssl.truststore.type=PEM"
-            + (" ssl.keystore.location=" + directory + "/host.pem")
-            + (" ssl.truststore.location=" + directory + "/authority.pem)");
+            + (" ssl.keystore.location=" + identity.keyPath())
+            + (" ssl.truststore.location=" + identity.authorityPath() + ")");
     return "To remove it, run as root on "
         + through.host().name()
         + ": kafka-configs.sh "
