@@ -83,7 +83,8 @@ final class ProxyCommandLink implements SshLink {
     }
     String said = NodeText.clean(errors);
     String message = "the ProxyCommand ended" + (said.isEmpty() ? "" : ": " + said);
-    boolean dropped = said.isEmpty() || said.contains("exchange_identification");
+    boolean dropped =
+        said.isEmpty() || (said.contains("exchange_identification") && !said.contains("denied"));
     return dropped ? new Dropped(message) : new Failed(message);
   }
 

@@ -111,6 +111,22 @@ class HostKeyCheckTest {
   }
 
   @Test
+  void aFileOfTheSshConfigKnowsHostsButCannotMakeAChangedKeyPass() throws Exception {
+    Path other = Files.writeString(directory.resolve("other"), "10.7.0.1 " + line(key));
+    Path config =
+        Files.writeString(
+            directory.resolve("config"), "GlobalKnownHostsFile none\nUserKnownHostsFile " + other);
+    SshTarget configured =
+        SshTarget.of(HostsYaml.host("{address: 10.7.0.1, ssh: {config: " + config + "}}"));
+
+    assertThat(verify(configured, HostKeys.STRICT, key)).isNull();
+    assertThat(verify(configured, HostKeys.ACCEPT_NEW, otherKey).why()).contains(other.toString());
+
+    write("10.7.0.1 " + line(otherKey));
+    assertThat(verify(configured, HostKeys.ACCEPT_NEW, key).what()).isEqualTo("host key changed");
+  }
+
+  @Test
   void knownKeyTypesAreRequestedFirst() throws Exception {
     PublicKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPublic();
     write("10.7.0.1 " + line(rsa));

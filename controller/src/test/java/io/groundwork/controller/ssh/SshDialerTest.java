@@ -74,7 +74,9 @@ class SshDialerTest extends SshConnectorScenario {
     Path config =
         Files.writeString(
             directory.resolve("config"),
-            "ProxyCommand sh -c 'echo >>" + runs + "; echo Permission denied >&2'\n");
+            "ProxyCommand sh -c 'echo >>"
+                + runs
+                + "; echo Permission denied kex_exchange_identification >&2'\n");
 
     assertThatThrownBy(() -> login(host("connect_timeout: 120, config: " + config), Map.of()))
         .hasMessageContainingAll(
