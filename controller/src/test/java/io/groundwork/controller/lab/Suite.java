@@ -4,7 +4,7 @@ package io.groundwork.controller.lab;
  * The tags that say where a lab test runs. A class names its suite; a test that also has {@link
  * #MAIN_JOB} or {@link #CI} runs there instead.
  */
-final class Suite {
+public final class Suite {
   /** Runs in {@code mvn verify}. */
   static final String MAIN_JOB = "main-job";
 
@@ -33,7 +33,7 @@ final class Suite {
   static final String HOSTS = "hosts";
 
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
-  static final String PLATFORMS = "platforms";
+  public static final String PLATFORMS = "platforms";
 
   /** Clusters that the released version installed. */
   static final String RELEASE = "release";
