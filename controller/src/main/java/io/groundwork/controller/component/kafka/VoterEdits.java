@@ -9,8 +9,10 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.baseline.FirewallPorts;
 import io.groundwork.controller.component.kafka.Controllers.Controller;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The voters' addresses are stored in the metadata log. A controller that starts with another
  * address tells the active one, which stores it. So the addresses can change one after the other
  * while there is a quorum. Without one, a candidate asks the others at their stored addresses: half
- * of the voters, rounded down, must still be there.
+ * of the voters, rounded down, must still be there. A running broker that has lost the active
+ * controller asks only at the addresses that it was started with, so one of these must stay, too.
  */
 record VoterEdits(PlanContext planContext, Controllers controllers, Findings findings) {
   private static final int QUORUM_MILLIS = 4000;
@@ -36,7 +39,7 @@ record VoterEdits(PlanContext planContext, Controllers controllers, Findings fin
           controller.process().facts(),
           controller.addresses().stream().map(ServiceAddress::port).toList());
     }
-    if (!StorageFormat.isFirstInstallation(planContext) && canElect(nodeQueries)) {
+    if (!StorageFormat.isFirstInstallation(planContext) && canElect(nodeQueries) && canBeFound()) {
       checkVoters(nodeQueries);
     }
   }
@@ -47,9 +50,7 @@ record VoterEdits(PlanContext planContext, Controllers controllers, Findings fin
     if (all.stream().noneMatch(each -> isMoved(each, started(each)))) {
       return true;
     }
-    if (all.size() == 1) {
-      return checkSingle(all.get(0));
-    }
+
     Map<String, String> stored = storedVoters(nodeQueries);
     List<String> lost = new ArrayList<>();
     int voters = 0;
@@ -80,17 +81,46 @@ record VoterEdits(PlanContext planContext, Controllers controllers, Findings fin
     return false;
   }
 
-  /** A single controller stores its own new address, but running brokers cannot learn it. */
-  private boolean checkSingle(Controller only) {
-    if (planContext.hostsWith(Broker.NAME).stream()
-        .noneMatch(host -> RunningProcess.ofBroker(planContext.facts(host)).isListening())) {
-      return true;
+  /** Reports running brokers that would find no controller any more; true if there are none. */
+  private boolean canBeFound() {
+    for (Host host : planContext.hostsWith(Broker.NAME)) {
+      RunningProcess broker = RunningProcess.ofBroker(planContext.facts(host));
+      List<ServiceAddress> known =
+          broker.controllers().stream()
+              .flatMap(each -> ServiceAddress.parse(each).stream())
+              .toList();
+      if (broker.isListening() && !known.isEmpty() && known.stream().noneMatch(this::stays)) {
+        refuse(
+            "kafka-controller-address",
+            "the broker on "
+                + host.name()
+                + " looks for the controllers at "
+                + String.join(",", broker.controllers())
+                + ", and none of them keeps its address and port",
+            "running brokers would lose the controllers, and could not hand over their partitions",
+            controllers.all().size() == 1
+                ? "Run groundwork stop, then groundwork install."
+                : "Keep the former address and port for one controller, in its host's block, and run install. Then change that one, and run install again. If all have changed already, run systemctl stop kafka on the brokers' hosts first.");
+        return false;
+      }
     }
-    refuse(
-        "kafka-controller-address",
-        "the only controller moves from " + started(only) + " to " + only.address(),
-        "the running brokers would not find it, and cannot hand over their partitions without it",
-        "Run groundwork stop, then groundwork install.");
+    return true;
+  }
+
+  /** Either port counts, because a change of the encryption takes steps of its own. */
+  private boolean stays(ServiceAddress address) {
+    for (Controller each : controllers.all()) {
+      Host host = each.host();
+      boolean hasPort =
+          address.port() == each.settings().port()
+              || (host.has(SecuritySettings.NAME)
+                  && address.port() == KafkaListeners.settings(host).controllerPort());
+      if (hasPort
+          && address.leadsTo(
+              new ServiceAddress(host.address(), address.port()), each.process().facts())) {
+        return true;
+      }
+    }
     return false;
   }
 

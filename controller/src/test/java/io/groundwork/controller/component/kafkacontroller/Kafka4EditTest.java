@@ -49,6 +49,20 @@ class Kafka4EditTest {
     cluster.rollingRestartPolicy(CONTROLLER).restartOrder(List.of("node1"), recorder);
     assertThat(asked.toString())
         .contains("10.77.0.12:19092,10.77.0.12:9092", "10.77.0.12:19093,10.77.0.12:9093");
+  }
+
+  @Test
+  void runningBrokersKeepOneControllerThatTheyKnow() {
+    cluster.set("/components/kafka-controller/port", "19093");
+    assertThat(live()).singleElement().asString().contains("none of them keeps its address");
+
+    cluster.set("/hosts/node3/kafka-controller/port", "9093");
+    assertThat(live()).isEmpty();
+  }
+
+  @Test
+  void switchingEncryptionOnIsNoChangeOfPorts() {
+    cluster.set("/components/security", "{encryption: required}");
     assertThat(live()).isEmpty();
   }
 
@@ -71,6 +85,7 @@ class Kafka4EditTest {
 
   @Test
   void theStoredAddressesAreTheWayBackFromAFailedMove() {
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
     cluster.hosts().forEach(host -> move(host, "10.88.0.1" + host.substring(4)));
     stored =
         Map.of(
@@ -97,7 +112,7 @@ class Kafka4EditTest {
   void aSingleControllerMovesOnlyWhileTheBrokersAreStopped() {
     installOneHost();
     cluster.set("/components/kafka-controller/port", "19093");
-    assertThat(live()).singleElement().asString().contains("the only controller moves");
+    assertThat(live()).singleElement().asString().contains("none of them keeps its address");
 
     cluster.facts("node1").withoutListeners();
     assertThat(live()).isEmpty();
