@@ -46,7 +46,7 @@ public final class SettingRules {
     boolean known =
         version.number(0) == major && version.number(1) >= from && version.number(1) <= to;
     return known
-        ? release(version)
+        ? null
         : new Violation(
             "version " + version + " is not supported" + more,
             "expected a version from " + major + "." + from + " to " + major + "." + to);

@@ -70,7 +70,6 @@ public final class SettingsRecordType {
     SHA512,
     SHA256,
     DIRECTORY,
-    VERSION,
     PROPERTIES,
     SECONDS;
 
@@ -79,7 +78,6 @@ public final class SettingsRecordType {
         case "sha512" -> SHA512;
         case "sha256" -> SHA256;
         case "dir", "dirs", "directory", "mount", "chroot" -> DIRECTORY;
-        case "version" -> VERSION;
         case "properties" -> PROPERTIES;
         case "timeout" -> SECONDS;
         default -> setting.directory() ? DIRECTORY : PLAIN;

@@ -4,12 +4,11 @@ import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.value.DigestText;
-import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the usual spellings of settings that are texts: digests, directories, versions. */
+/** Reads the usual spellings of settings that are texts: digests, directories, properties. */
 final class Spellings {
   private static final Pattern CONTINUATION = Pattern.compile("\\s\\\\(\\s|\\z)");
 
@@ -26,7 +25,6 @@ final class Spellings {
       case SHA512 -> digest(node, field.key(), 128);
       case SHA256 -> digest(node, field.key(), 64);
       case DIRECTORY -> text.replaceAll("/{2,}", "/").replaceFirst("(?<=.)/\\z", "");
-      case VERSION -> Version.withoutPrefix(text);
       case PROPERTIES -> property(node);
       case SECONDS, PLAIN -> text;
     };

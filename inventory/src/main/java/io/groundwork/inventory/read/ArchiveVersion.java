@@ -23,32 +23,47 @@ final class ArchiveVersion {
 
   /** Returns the component's settings, after they have been merged for a host. */
   YamlMap fillIn(YamlMap settings) {
-    return fillIn(settings, null);
+    return fillIn(settings, null, true);
   }
 
-  private YamlMap fillIn(YamlMap settings, @Nullable YamlScalar outer) {
+  /**
+   * @param isComponent whether the version is read without a leading v; that of a single program is
+   *     a text, and stays as written
+   */
+  private YamlMap fillIn(YamlMap settings, @Nullable YamlScalar outer, boolean isComponent) {
     YamlMap.Entry own = settings.entry("version");
     if (own != null && own.value() instanceof UnreadableNode) {
       return settings;
     }
-    YamlScalar version = own != null && own.value() instanceof YamlScalar text ? text : outer;
+    YamlScalar version =
+        own != null && own.value() instanceof YamlScalar text
+            ? (isComponent ? withoutPrefix(text) : text)
+            : outer;
     return settings.withValues(
         (key, value) -> {
           if (key.equals("archive") && value instanceof YamlScalar archive) {
             return fillIn(archive, version);
           }
           if (key.equals("archives") && value instanceof YamlMap one) {
-            return fillIn(one, version);
+            return fillIn(one, version, false);
           }
           if (key.equals("archives") && value instanceof YamlList list) {
             return new YamlList(
                 list.location(),
                 list.items().stream()
-                    .map(item -> item instanceof YamlMap map ? fillIn(map, version) : item)
+                    .map(item -> item instanceof YamlMap map ? fillIn(map, version, false) : item)
                     .toList());
           }
           return value;
         });
+  }
+
+  private static YamlScalar withoutPrefix(YamlScalar version) {
+    return new YamlScalar(
+        version.location(),
+        Version.withoutPrefix(version.text()),
+        version.kind(),
+        version.isInterpolated());
   }
 
   private YamlScalar fillIn(YamlScalar archive, @Nullable YamlScalar version) {
@@ -64,7 +79,7 @@ final class ArchiveVersion {
     }
     return new YamlScalar(
         archive.location(),
-        archive.text().replace(PLACEHOLDER, Version.withoutPrefix(version.text())),
+        archive.text().replace(PLACEHOLDER, version.text()),
         archive.kind(),
         archive.isInterpolated() || version.isInterpolated());
   }

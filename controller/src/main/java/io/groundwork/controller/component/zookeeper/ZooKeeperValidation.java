@@ -60,9 +60,14 @@ final class ZooKeeperValidation {
 
   private ZooKeeperValidation() {}
 
+  private static @Nullable Violation version(Host host) {
+    Violation unsupported = SettingRules.version(of(host).version(), 3, 5, 10, "");
+    return unsupported == null ? SettingRules.release(of(host).version()) : unsupported;
+  }
+
   static void check(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, ZooKeeper.NAME);
-    settings.check(h -> SettingRules.version(of(h).version(), 3, 5, 10, ""), "version");
+    settings.check(ZooKeeperValidation::version, "version");
     settings.check(ZooKeeperValidation::metrics, "version");
     boolean isEncrypted = SecuritySettings.wanted(inventory).isEncrypted();
     settings.check(h -> isEncrypted ? encryption(of(h)) : null, "version");
