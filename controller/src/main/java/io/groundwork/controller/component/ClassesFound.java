@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Passes when the class path of a service has every class that its properties name. Checked before
@@ -26,6 +27,7 @@ public record ClassesFound(
     String action)
     implements Gate {
   private static final int MILLIS = 30_000;
+  private static final Pattern OWN = Pattern.compile("(org\\.apache\\.)?(kafka|zookeeper)\\.");
   private static final String AGENT = "-javaagent:";
   private static final String BOOT = "-Xbootclasspath/a:";
 
@@ -98,6 +100,10 @@ public record ClassesFound(
       classes.forEach(
           (name, property) -> {
             List<String> jars = found.data().getOrDefault(name, "").lines().toList();
+            // Unpacking again restores what is missing or changed of the product itself.
+            if (!deleted.isEmpty() && (jars.isEmpty() || OWN.matcher(name).lookingAt())) {
+              return;
+            }
             String seen =
                 jars.isEmpty()
                     ? missing(name)

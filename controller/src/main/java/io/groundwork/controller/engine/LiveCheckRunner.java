@@ -1,5 +1,8 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.Link;
+import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
@@ -57,7 +60,10 @@ public final class LiveCheckRunner {
         // Two components may run from the same files.
         boolean isAffected = isSelected(component) || !deleted.isEmpty();
         LiveChecks own = component.liveChecks(planContext);
-        if (isAffected && isInScope(host.name()) && own != LiveChecks.NONE) {
+        if (isAffected
+            && isInScope(host.name())
+            && own != LiveChecks.NONE
+            && !getsOtherPrograms(plan, host.name(), deleted)) {
           checks.add(
               start(findings -> own.checkStart(host, deleted, context.sessionPool(), findings)));
         }
@@ -67,6 +73,20 @@ public final class LiveCheckRunner {
     findings.forEach(this::report);
     DeletedFiles.findings(plan).forEach(this::report);
     return findings.stream().noneMatch(finding -> finding.level() == Level.ERROR);
+  }
+
+  /**
+   * Checks whether a plan brings programs to a host, so that its present files prove nothing. A
+   * tree that is unpacked again from the same archive is still checked for what it loses.
+   */
+  private static boolean getsOtherPrograms(ClusterPlan plan, String host, List<String> deleted) {
+    return plan.items(host).stream()
+        .filter(ClusterPlan.Item::hasDrift)
+        .anyMatch(
+            item ->
+                item.resource() instanceof Archive
+                    ? deleted.isEmpty() || !item.observation().drift().has("tree")
+                    : item.resource() instanceof ProgramFile || item.resource() instanceof Link);
   }
 
   /**

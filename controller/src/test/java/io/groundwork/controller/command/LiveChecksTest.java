@@ -3,10 +3,12 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.ForeignFiles;
+import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.engine.FakeComponent;
@@ -15,7 +17,9 @@ import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.history.RunLogs;
+import io.groundwork.inventory.Host;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Map;
@@ -73,6 +77,25 @@ class LiveChecksTest {
     answers.add(STORED);
 
     assertThat(run(command)).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 3"})
+  void aMissingClassStopsInstallUnlessItRestoresAJar(boolean isJarGone, int exit) {
+    Resource jar = new ProgramFile("/opt/plugins/a", "a.jar", false, "a.jar", "sha256", "00", 1);
+    scenario.phase(keeper, "Plug-ins", jar);
+    node.differs(isJarGone ? jar : CONFIGURATION, "file");
+    keeper.liveChecks =
+        new LiveChecks() {
+          @Override
+          public void checkStart(
+              Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
+            new HostCheck(findings, "a", "property-class").error("missing", "no start", "Add it.");
+          }
+        };
+
+    assertThat(run("install")).isEqualTo(exit);
+    assertThat(scenario.journal.of("apply")).hasSize(isJarGone ? 1 : 0);
   }
 
   @Test

@@ -116,6 +116,22 @@ class PluginsTest {
     assertThat(checkStart(List.of("/libs/r.jar"))).containsExactly(Level.WARNING);
   }
 
+  @Test
+  void aChangedJarOfKafkaItselfDoesNotPreventItsRepair() {
+    String own = "org.apache.kafka.common.metrics.JmxReporter";
+    cluster.set("/components/kafka/properties/metric.reporters", own);
+    Findings findings = new Findings();
+
+    new KafkaLiveChecks(cluster.planContext(), "kafka")
+        .checkStart(
+            cluster.host("node1"),
+            List.of("/libs/k.jar"),
+            (host, query) -> new Answer.Tree(Map.of(own, "/libs/k.jar")),
+            findings);
+
+    assertThat(findings.all()).isEmpty();
+  }
+
   private List<Level> checkStart(List<String> deleted) {
     cluster.set("/components/kafka/properties/metric.reporters", REPORTER);
     Findings findings = new Findings();
