@@ -48,7 +48,7 @@ final class ProcessReports {
     DescribeConfigsOptions options =
         new DescribeConfigsOptions().includeSynonyms(true).timeoutMs(deadline.totalMillis());
     Map<Integer, List<Setting>> settings = new TreeMap<>();
-    Map<Integer, String> failures = new TreeMap<>();
+    Map<Integer, Answer.Failure> failures = new TreeMap<>();
     for (Map.Entry<ConfigResource, KafkaFuture<Config>> each :
         admin.describeConfigs(resources, options).values().entrySet()) {
       Integer id = Integer.valueOf(each.getKey().name());
@@ -56,7 +56,7 @@ final class ProcessReports {
         settings.put(
             id, settings(AdminFutures.get(each.getValue(), "reading the configuration", deadline)));
       } catch (UnansweredException e) {
-        failures.put(id, e.reason());
+        failures.put(id, new Answer.Failure(e.reason(), e.isPermanent()));
       }
     }
     return new Answer.Settings(settings, failures);
@@ -78,7 +78,7 @@ final class ProcessReports {
   /** Returns the log directories that the brokers have taken offline. */
   Answer.OfflineDirectories offlineDirectories(List<Integer> brokers) throws InterruptedException {
     Map<Integer, List<String>> offline = new TreeMap<>();
-    Map<Integer, String> failures = new TreeMap<>();
+    Map<Integer, Answer.Failure> failures = new TreeMap<>();
     DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs(deadline.totalMillis());
     for (var broker : admin.describeLogDirs(brokers, options).descriptions().entrySet()) {
       try {
@@ -88,7 +88,7 @@ final class ProcessReports {
         directories.values().removeIf(each -> !(each.error() instanceof KafkaStorageException));
         offline.put(broker.getKey(), List.copyOf(directories.keySet()));
       } catch (UnansweredException e) {
-        failures.put(broker.getKey(), e.reason());
+        failures.put(broker.getKey(), new Answer.Failure(e.reason(), e.isPermanent()));
       }
     }
     return new Answer.OfflineDirectories(offline, failures);

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +198,12 @@ public class LiveView implements NodeView {
 
   @Override
   public String fingerprint(String directory) throws IOException {
-    return TreeFingerprint.of(at(directory));
+    return TreeFingerprint.of(at(directory), Set.of(TreeFile.LOGS));
+  }
+
+  @Override
+  public String fingerprintWithLogs(String directory) throws IOException {
+    return TreeFingerprint.of(at(directory), Set.of());
   }
 
   @Override

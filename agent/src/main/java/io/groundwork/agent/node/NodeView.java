@@ -39,6 +39,9 @@ public interface NodeView {
    */
   String fingerprint(String directory) throws IOException;
 
+  /** Returns the same with {@link TreeFile#LOGS}, as version 1.0.0 recorded it. */
+  String fingerprintWithLogs(String directory) throws IOException;
+
   /** Returns everything in a tree except directories, without following links. */
   List<TreeFile> files(String directory) throws IOException;
 

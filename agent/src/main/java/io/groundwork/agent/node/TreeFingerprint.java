@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Computes a fingerprint of a tree from the results of lstat, without reading file contents. It
@@ -18,16 +19,17 @@ final class TreeFingerprint {
 
   private TreeFingerprint() {}
 
-  static String of(Path directory) throws IOException {
+  /** Returns the fingerprint without the entries of these names at the top of the tree. */
+  static String of(Path directory, Set<String> ignored) throws IOException {
     TreeFingerprint print = new TreeFingerprint();
-    print.walk(directory, 0, directory.resolve(NodeView.TreeFile.LOGS));
+    print.walk(directory, 0, ignored);
     return print.entries + " " + print.bytes + " " + Long.toHexString(print.sum);
   }
 
-  private void walk(Path directory, long above, Path ignored) throws IOException {
+  private void walk(Path directory, long above, Set<String> ignored) throws IOException {
     try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
       for (Path child : children) {
-        if (child.equals(ignored)) {
+        if (ignored.contains(String.valueOf(child.getFileName()))) {
           continue;
         }
         Map<String, Object> attributes = Attributes.read(child);
@@ -36,7 +38,7 @@ final class TreeFingerprint {
         long name = mixed(above, hash(String.valueOf(child.getFileName())));
         add(name, attributes, size);
         if (isDirectory) {
-          walk(child, name, ignored);
+          walk(child, name, Set.of());
         }
       }
     }

@@ -60,9 +60,9 @@ public sealed interface Answer {
   /**
    * The values that Kafka processes report, without Kafka's defaults.
    *
-   * @param failures why a process did not answer, by its id
+   * @param failures why a process did not answer, by its id; permanent if it denies the access
    */
-  record Settings(Map<Integer, List<Setting>> byNode, Map<Integer, String> failures)
+  record Settings(Map<Integer, List<Setting>> byNode, Map<Integer, Failure> failures)
       implements Answer {}
 
   /**
@@ -85,9 +85,9 @@ public sealed interface Answer {
   /**
    * The log directories that brokers no longer use, after an I/O error.
    *
-   * @param failures why a broker did not answer, by its id
+   * @param failures why a broker did not answer, by its id; permanent if it denies the access
    */
-  record OfflineDirectories(Map<Integer, List<String>> byBroker, Map<Integer, String> failures)
+  record OfflineDirectories(Map<Integer, List<String>> byBroker, Map<Integer, Failure> failures)
       implements Answer {}
 
   /** The file systems of directories. */

@@ -55,7 +55,7 @@ record ArchiveRecord(String source, String fingerprint) {
     } else {
       drift =
           new Drift.Collector()
-              .compare(aspect, node.fingerprint(path), record.fingerprint())
+              .compare(aspect, record.present(node, path), record.fingerprint())
               .drift();
     }
     return drift.isEmpty() ? drift : ForeignFiles.addTo(drift, node, path);
@@ -63,8 +63,18 @@ record ArchiveRecord(String source, String fingerprint) {
 
   /** Returns whether the tree holds nothing but what was unpacked, not even logs. */
   boolean describes(NodeView node, String path) throws IOException {
-    return node.fingerprint(path).equals(fingerprint)
-        && node.files(path).stream().noneMatch(NodeView.TreeFile::isLog);
+    return present(node, path).equals(fingerprint)
+        && ForeignFiles.find(node, path).stream().noneMatch(NodeView.TreeFile::isLog);
+  }
+
+  /**
+   * Returns the tree's fingerprint now. One of version 1.0.0 includes logs that the archive has.
+   */
+  private String present(NodeView node, String path) throws IOException {
+    String present = node.fingerprint(path);
+    return present.equals(fingerprint) || node.fingerprintWithLogs(path).equals(fingerprint)
+        ? fingerprint
+        : present;
   }
 
   void write(Node node, String path) throws IOException {

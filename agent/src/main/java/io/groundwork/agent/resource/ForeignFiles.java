@@ -65,7 +65,8 @@ public final class ForeignFiles {
     return text.toString();
   }
 
-  private static List<TreeFile> find(NodeView node, String path) throws IOException {
+  /** Returns the foreign files of a tree. */
+  static List<TreeFile> find(NodeView node, String path) throws IOException {
     List<TreeFile> files = node.files(path);
     PathStatus record = node.stat(ArchiveRecord.file(path));
     if (record == null) {

@@ -216,6 +216,22 @@ class ArchiveTest {
         .containsExactly("/opt/tool/1.0/lib/own.jar");
   }
 
+  @Test
+  void logsThatAnArchiveShipsAreNoDriftWithARecordOfTheFirstVersion() throws IOException {
+    Archive archive = apply(new Tarball().file("t/logs/README", 0644, "x").file("t/a", 0644, "x"));
+    Path record = machine.at(ArchiveRecord.file(archive.path()));
+    Files.write(
+        record,
+        List.of(
+            Files.readAllLines(record).get(0), machine.view().fingerprintWithLogs(archive.path())));
+
+    assertThat(archive.observe(machine.view())).isEqualTo(Drift.NONE);
+    assertThat(
+            ArchiveRecord.of(machine.view(), archive.path())
+                .describes(machine.view(), archive.path()))
+        .isTrue();
+  }
+
   /** Version 1.0.0 wrote only the source and the fingerprint. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -88,6 +88,11 @@ final class FakeNode extends GoldenCaseState implements Node {
   }
 
   @Override
+  public String fingerprintWithLogs(String directory) {
+    return fingerprint(directory);
+  }
+
+  @Override
   public List<TreeFile> files(String directory) {
     return files.keySet().stream()
         .filter(path -> path.startsWith(directory + "/") && !stat(path).isDirectory())

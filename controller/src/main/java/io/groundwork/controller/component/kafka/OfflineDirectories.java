@@ -45,8 +45,7 @@ record OfflineDirectories(Brokers brokers) {
     for (int id : running) {
       Broker broker = brokers.withId(id);
       if (!offline.byBroker().containsKey(id)) {
-        findings.add(
-            LiveChecks.noAnswer(broker.name(), SUBJECT, offline.failures().getOrDefault(id, "")));
+        findings.add(KafkaLiveChecks.noAnswer(broker.name(), SUBJECT, offline.failures().get(id)));
       }
       for (String directory : offline.byBroker().getOrDefault(id, List.of())) {
         new HostCheck(findings, broker.name(), "log-dir-offline")

@@ -90,8 +90,8 @@ final class ValuesInForce {
       List<Setting> reported = settings.byNode().get(member.id());
       if (reported == null) {
         findings.add(
-            LiveChecks.noAnswer(
-                member.host().name(), SUBJECT, settings.failures().getOrDefault(member.id(), "")));
+            KafkaLiveChecks.noAnswer(
+                member.host().name(), SUBJECT, settings.failures().get(member.id())));
       } else {
         PropertyOverrides.find(member.wanted(), reported)
             .forEach(value -> findings.add(finding(member, value)));

@@ -123,6 +123,14 @@ class ValuesInForceTest {
   }
 
   @Test
+  void onlyADeniedQuestionStaysAWarning() {
+    assertThat(KafkaLiveChecks.noAnswer("a", "it", new Answer.Failure("denied", true)))
+        .matches(finding -> finding.level() == Level.WARNING && !finding.fixedByInstall());
+    assertThat(KafkaLiveChecks.noAnswer("a", "it", new Answer.Failure("timeout", false)))
+        .matches(Finding::fixedByInstall);
+  }
+
+  @Test
   void theMinimumThatInstallStoresIsLeftToIt() {
     reports(0, Source.CLUSTER, "min.insync.replicas=1");
 
