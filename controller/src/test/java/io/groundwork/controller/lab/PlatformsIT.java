@@ -1,5 +1,6 @@
 package io.groundwork.controller.lab;
 
+import static io.groundwork.controller.lab.TemurinTarball.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Does the main job on hosts with the C libraries of CentOS 7 (node1), EL8 and Debian 13, as a new
- * user would. Needs micromamba and Eclipse Temurin.
+ * user would. Needs micromamba, rpmbuild and Eclipse Temurin.
  */
 @Tag(Suite.PLATFORMS)
 @OnLab(own = true)
@@ -66,6 +68,55 @@ class PlatformsIT {
             archives);
 
     assertThat(first.err()).containsSubsequence("building the agent's Java", "building the probe");
+  }
+
+  @Test
+  void theReleaseInstallsFromAHostWithTheLibraryOfCentOs7() throws IOException {
+    Path release = release();
+    assertThat(run("rpm", "-qp", "--requires", file(release, ".rpm")).out())
+        .containsPattern("glibc >= 2\\.1[0-7]\n")
+        .doesNotContain("libstdc++");
+    assertThat(run("dpkg-deb", "-f", file(release, ".deb"), "Depends").out())
+        .containsPattern("libc6 \\(>= 2\\.1[0-7]\\)");
+    Path root = lab.directory().resolve("nodes/node1/root/root");
+    run("tar", "-xf", file(release, ".tar.gz"), "-C", root.toString(), "--strip-components=1");
+    run("cp", "-r", home + "/.ssh", root.toString());
+    run("cp", "-r", archives.toString(), root + "/archives");
+
+    CommandOutput first =
+        mainJob(this::onNode1, Path.of("/root/hosts.yaml"), Path.of("/root/archives"));
+
+    assertThat(first.err()).isEmpty();
+  }
+
+  /** Packs a release, unless GROUNDWORK_RELEASE names the folder of one that is to be tested. */
+  private Path release() {
+    String given = System.getenv("GROUNDWORK_RELEASE");
+    if (given != null) {
+      return Path.of(given);
+    }
+    Path packed = home.resolve("release");
+    run(
+        Lab.sources().resolve("controller/src/release/pack").toString(),
+        System.getProperty("java.home"),
+        Lab.sources().resolve("controller/target/dist").toString(),
+        "1.0",
+        packed.toString());
+    return packed;
+  }
+
+  private static String file(Path folder, String ending) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.map(Path::toString).filter(f -> f.endsWith(ending)).findAny().orElseThrow();
+    }
+  }
+
+  /** Runs the release with nothing but a home in its environment, as cron would. */
+  private CommandOutput onNode1(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of("enter", "node1", "env", "-i", "HOME=/root"));
+    command.add("/root/groundwork");
+    command.addAll(arguments);
+    return lab.script(command.toArray(String[]::new));
   }
 
   /** Runs init, and install twice. Returns the output of the first install. */
