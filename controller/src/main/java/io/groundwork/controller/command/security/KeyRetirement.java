@@ -75,8 +75,8 @@ public final class KeyRetirement {
   /** Carries out what is left once the plan from {@link #begin} has been applied. */
   public void finish(PlanContext planContext) {
     ClusterKeys.of(planContext).recordWithoutMembers().ifPresent(file -> write(planContext, file));
-    if (hasBegun && restartWhileDue(refresh(planContext))) {
-      note("members refuse the old keys now");
+    if (hasBegun) {
+      restartWhileDue(refresh(planContext));
     }
   }
 
@@ -90,20 +90,22 @@ public final class KeyRetirement {
     Reason reason = keys.due();
     if (reason != null
         && !isPostponed(reason, absentMembers(keys, present))
-        && !isPostponed(reason, otherChanges(keys, present))
-        && restartWhileDue(present)) {
-      note("members refuse the old keys now");
+        && !isPostponed(reason, otherChanges(keys, present))) {
+      restartWhileDue(present);
     }
   }
 
-  /** Returns whether no retirement is due any more. */
-  private boolean restartWhileDue(PlanContext first) {
+  private void restartWhileDue(PlanContext first) {
     PlanContext present = first;
     while (true) {
       ClusterKeys keys = ClusterKeys.of(present);
       Reason reason = keys.due();
       if (reason == null) {
-        return true;
+        note(
+            keys.canBeRefused()
+                ? "members refuse the old keys now"
+                : "hosts have new keys, but the old ones are still valid at the brokers");
+        return;
       }
       if (keys.isRestarting()) {
         throw context.refuse(
@@ -116,7 +118,7 @@ public final class KeyRetirement {
       if (reason == Reason.RENEWAL) {
         RestartRisks.requireAccepted(context, plan);
       } else if (isPostponed(reason, risks(plan))) {
-        return false;
+        return;
       }
       note(describe(keys));
       restart(plan, reason);

@@ -161,6 +161,13 @@ public final class ClusterKeys {
         planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
   }
 
+  /** Checks whether brokers can refuse keys at all; the preflight checks say why they cannot. */
+  public boolean canBeRefused() {
+    KafkaTrust trust = KafkaTrust.of(planContext);
+    return planContext.hostsWith(EncryptedServices.BROKER).stream()
+        .allMatch(broker -> trust.obstacle(broker) == null);
+  }
+
   /** Returns the names of the hosts that have keys. */
   public List<String> members() {
     return members.stream().map(Host::name).toList();
@@ -175,9 +182,13 @@ public final class ClusterKeys {
 
   /** Checks whether a host has keys that no earlier removal has retired. */
   public boolean areHeldBy(Host host) {
+    // The record of its last start outlives a removal, so only a newer generation counts.
+    boolean hasReturned =
+        started.stream()
+            .filter(each -> each.host().name().equals(host.name()))
+            .anyMatch(each -> each.keys().stage().used().number() > retired.generation());
     return !EncryptedServices.of(host).isEmpty()
-        && (!retired.removed().contains(host.name())
-            || !EncryptedServices.started(planContext, host).isEmpty());
+        && (hasReturned || !retired.removed().contains(host.name()));
   }
 
   /**

@@ -206,6 +206,16 @@ class RetiredHostKeysTest {
   }
 
   @Test
+  void theStartRecordOfARemovedHostCountsOnlyWithNewerKeys() {
+    EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
+    Host removed = cluster.hosts().host("node3");
+    cluster.write(cluster.keys().retirementRecord(Set.of("node3")));
+    assertThat(cluster.keys().areHeldBy(removed)).isFalse();
+    cluster.start(cluster.keys().nextStage(), "node3");
+    assertThat(cluster.keys().areHeldBy(removed)).isTrue();
+  }
+
+  @Test
   void recordsOnTheHostsKeepTheirFormat() {
     String text =
         """
