@@ -72,7 +72,7 @@ final class NameChecks {
       }
       Host peer = planContext.inventory().hosts().get(name.name());
       if (peer == null || !IpAddresses.isLiteral(peer.address())) {
-        unresolved(name, lost);
+        unresolved(name, planContext.inventory().hosts().size() == 1, lost);
       } else if (name.addresses().isEmpty()) {
         unknown.add(name.name());
       } else if (name.addresses().stream()
@@ -116,8 +116,10 @@ final class NameChecks {
     }
   }
 
-  private static void unresolved(Lookup name, List<String> lost) {
-    if (name.addresses().isEmpty() || name.addresses().stream().anyMatch(NameChecks::isLoopback)) {
+  /** A loopback address works for a host that is alone. */
+  private static void unresolved(Lookup name, boolean isAlone, List<String> lost) {
+    if (name.addresses().isEmpty()
+        || (!isAlone && name.addresses().stream().anyMatch(NameChecks::isLoopback))) {
       lost.add(said(name));
     }
   }

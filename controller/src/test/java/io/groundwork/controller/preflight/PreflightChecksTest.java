@@ -99,6 +99,15 @@ class PreflightChecksTest {
   }
 
   @Test
+  void aSingleHostMayHaveTheAddressLocalhost() {
+    cluster.remove("/hosts/node2").remove("/hosts/node3").set("/hosts/node1/address", "localhost");
+    cluster.facts("node1").addresses("10.77.0.11");
+    conditions.keySet().retainAll(List.of("node1"));
+    conditions.get("node1").otherNames(found("localhost", "127.0.0.1"));
+    assertThat(findings()).noneMatch(finding -> finding.startsWith("E "));
+  }
+
+  @Test
   void aNameThatIsAnAddressMustLeadToItsMachine() {
     cluster.set("/hosts/node2/address", "k2.lab.test").facts("node2").addresses("10.77.0.12");
     conditions.values().forEach(each -> each.otherNames(found("k2.lab.test", "10.77.0.12")));
