@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceAddress;
@@ -128,9 +129,13 @@ record VoterEdits(PlanContext planContext, Controllers controllers, Findings fin
     return controller.process().listeners().get(controller.listeners().reachedControllerName());
   }
 
+  /** A name that the inventory no longer has may lead anywhere, so it counts as a move. */
   private static boolean isMoved(Controller controller, @Nullable ServiceAddress former) {
+    ServiceAddress wanted = controller.addresses().get(0);
     return former != null
-        && !former.leadsTo(controller.addresses().get(0), controller.process().facts());
+        && !former.equals(wanted)
+        && !(IpAddresses.isLiteral(former.host())
+            && former.leadsTo(wanted, controller.process().facts()));
   }
 
   /** Returns the addresses in the metadata log; empty if it cannot be read. */

@@ -15,6 +15,7 @@ import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,15 @@ class Kafka4EditTest {
         .singleElement()
         .asString()
         .contains("kafka-address");
+  }
+
+  @Test
+  void aStoredNameDoesNotStandForANewAddress() {
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+    cluster.hosts().forEach(host -> move(host, "10.88.0.1" + host.substring(4)));
+    stored = new HashMap<>(stored);
+    stored.put("3000/CONTROLLER", "k1.lab.test:9093");
+    assertThat(live()).singleElement().asString().contains("node1 k1.lab.test:9093");
   }
 
   @Test
