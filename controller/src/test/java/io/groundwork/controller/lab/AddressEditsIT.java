@@ -41,7 +41,7 @@ class AddressEditsIT {
     restartNamesAReassignment(bootstrap);
     portsChangeAndANameReplacesAnAddress();
     newAddressesForAllAreRefusedWithAWayThatWorks();
-    assertThat(SettingEdits.messages(address("node3") + ":19092", LabState.TOPIC)).isEqualTo(kept);
+    SettingEdits.assertMessages(address("node3") + ":19092", LabState.TOPIC, kept);
   }
 
   private void restartNamesAReassignment(String bootstrap) throws Exception {

@@ -30,6 +30,7 @@ class DataEditsIT {
   }
 
   @Test
+  @Tag(Suite.CI)
   void logDirectoriesChangeOnlyWhileEveryMessageStays() throws Exception {
     int kept = SettingEdits.messages(bootstrap, LabState.TOPIC);
     edits.carryOut(inventory.set(LOG_DIRS, "[/data/1, /var/lib/kafka]"));
@@ -57,7 +58,7 @@ class DataEditsIT {
     assertThat(edits.refusal(inventory.set(LOG_DIRS, "[/data/2, /var/lib/kafka]")))
         .contains("log-dirs: /data/2 and /var/lib/kafka hold the same partitions");
 
-    assertThat(SettingEdits.messages(bootstrap, "alone")).isEqualTo(400);
-    assertThat(SettingEdits.messages(bootstrap, LabState.TOPIC)).isEqualTo(kept);
+    SettingEdits.assertMessages(bootstrap, "alone", 400);
+    SettingEdits.assertMessages(bootstrap, LabState.TOPIC, kept);
   }
 }

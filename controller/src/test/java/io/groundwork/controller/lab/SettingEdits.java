@@ -3,6 +3,7 @@ package io.groundwork.controller.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.load.LostMessagesError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -95,6 +96,13 @@ record SettingEdits(Lab lab) {
       }
       return count;
     }
+  }
+
+  /** Checks that a topic still has this many messages. */
+  static void assertMessages(String bootstrap, String topic, int expected) {
+    int found = messages(bootstrap, topic);
+    LostMessagesError.throwIfAny(expected - found, topic + " had " + expected);
+    assertThat(found).as(topic).isEqualTo(expected);
   }
 
   static Admin admin(String bootstrap) {

@@ -47,6 +47,6 @@ class ZooKeeperEditsIT {
                 "mkdir -p /data/log/version-2; mv /var/lib/zookeeper/version-2/log.* /data/log/version-2; chown -R zookeeper: /data/log"));
     edits.carryOut(inventory.set(LOG_DIR, "/data/log"));
 
-    assertThat(SettingEdits.messages(lab.brokers().get(0), LabState.TOPIC)).isEqualTo(kept);
+    SettingEdits.assertMessages(lab.brokers().get(0), LabState.TOPIC, kept);
   }
 }
