@@ -2,9 +2,9 @@ package io.groundwork.probe;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
-import io.groundwork.agent.query.KafkaQuery.MetadataSource;
+import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.probe.ClientErrors.UnansweredException;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.groundwork.probe;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.KafkaQuery.PartitionMove;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.probe.ClientErrors.UnansweredException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.groundwork.agent.query;
 
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

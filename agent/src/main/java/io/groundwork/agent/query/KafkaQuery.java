@@ -221,68 +221,6 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
   }
 
   /**
-   * Where a cluster keeps the state of its brokers and partitions.
-   *
-   * @param zookeeper ZooKeeper connect string without a chroot, in the format of {@link
-   *     NodeQuery.ZkTree}; empty if the cluster runs without ZooKeeper
-   * @param chroot path of the cluster's data in ZooKeeper; empty for the root
-   * @param brokers host:port of the brokers, separated by commas, which are asked if there is no
-   *     ZooKeeper; otherwise empty
-   */
-  record MetadataSource(String zookeeper, String chroot, String brokers) {
-
-    public static MetadataSource ofZooKeeper(String connect, String chroot) {
-      return new MetadataSource(connect, chroot, "");
-    }
-
-    public static MetadataSource ofBrokers(String brokers) {
-      return new MetadataSource("", "", brokers);
-    }
-
-    public boolean isZooKeeper() {
-      return !zookeeper.isEmpty();
-    }
-  }
-
-  /**
-   * A selection of Kafka brokers.
-   *
-   * @param ids ids of brokers
-   * @param isExclusion whether the selection contains all brokers except these
-   */
-  record BrokerSet(List<Integer> ids, boolean isExclusion) {
-    /** No broker. */
-    public static final BrokerSet NONE = new BrokerSet(List.of(), false);
-
-    public BrokerSet {
-      ids = List.copyOf(ids);
-    }
-
-    /** Returns whether the selection contains the broker. */
-    public boolean contains(int id) {
-      return ids.contains(id) != isExclusion;
-    }
-  }
-
-  /**
-   * The reassignment of a Kafka partition to other brokers.
-   *
-   * @param from ids of the present brokers, the preferred leader first
-   * @param to ids of the new brokers, the preferred leader first
-   */
-  record PartitionMove(String topic, int number, List<Integer> from, List<Integer> to) {
-    public PartitionMove {
-      from = List.copyOf(from);
-      to = List.copyOf(to);
-    }
-
-    @Override
-    public String toString() {
-      return topic + "-" + number;
-    }
-  }
-
-  /**
    * Reads the users and rights of a cluster. Answered with {@link Answer.Tree}: "granted" by the
    * text of a right, or by {@link #USER} and a name, unless the user has another password.
    *

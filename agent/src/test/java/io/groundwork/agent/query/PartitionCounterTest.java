@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.groundwork.agent.query.Answer.PartitionCount;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,12 +19,7 @@ class PartitionCounterTest {
   private static PartitionCounter counter(BrokerSet apart, int names) {
     return new PartitionCounter(
         new KafkaQuery.Partitions(
-            KafkaQuery.MetadataSource.ofZooKeeper("zk", ""),
-            apart,
-            List.of("named"),
-            true,
-            names,
-            1),
+            MetadataSource.ofZooKeeper("zk", ""), apart, List.of("named"), true, names, 1),
         List.of(1, 2, 3));
   }
 

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Inspects a cluster with ZooKeeper's own tools and those of Kafka 3, run on this machine over the
@@ -23,9 +25,19 @@ public final class ClusterTools {
 
   /** Unpacks the tools from the lab's tarballs into a directory. */
   public static ClusterTools in(Path directory) throws IOException {
-    unpack(Lab.tarball("kafka_[0-9.]+-3"), directory.resolve("kafka"));
-    unpack(Lab.tarball("apache-zookeeper"), directory.resolve("apache-zookeeper"));
+    unpack(tarball("kafka_[0-9.]+-3"), directory.resolve("kafka"));
+    unpack(tarball("apache-zookeeper"), directory.resolve("apache-zookeeper"));
     return new ClusterTools(directory);
+  }
+
+  /** Returns the newest of the lab's tarballs whose names start with this regular expression. */
+  static Path tarball(String beginning) throws IOException {
+    try (Stream<Path> files = Files.list(Lab.sources().resolve("vagrant/tarballs/target"))) {
+      return files
+          .filter(f -> f.getFileName().toString().matches(beginning + ".*\\.(tgz|tar\\.gz)"))
+          .max(Comparator.naturalOrder())
+          .orElseThrow();
+    }
   }
 
   private static void unpack(Path tarball, Path to) throws IOException {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -262,16 +261,6 @@ public final class Lab implements AutoCloseable {
   /** Reconnects a host to the network. */
   public void reconnect(String node) {
     script("join", node).expectExit(0);
-  }
-
-  /** Returns the newest of the lab's tarballs whose names start with this regular expression. */
-  public static Path tarball(String beginning) throws IOException {
-    try (Stream<Path> files = Files.list(SOURCES.resolve("vagrant/tarballs/target"))) {
-      return files
-          .filter(f -> f.getFileName().toString().matches(beginning + ".*\\.(tgz|tar\\.gz)"))
-          .max(Comparator.naturalOrder())
-          .orElseThrow();
-    }
   }
 
   /** Returns the fingerprint of the host's SSH key, as read on the host's console. */

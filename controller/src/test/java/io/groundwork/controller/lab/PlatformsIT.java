@@ -39,7 +39,7 @@ class PlatformsIT {
   @BeforeAll
   static void collectArchives() throws IOException {
     TemurinTarball.in(archives);
-    Path kafka = Lab.tarball("kafka_2.13-4");
+    Path kafka = ClusterTools.tarball("kafka_2.13-4");
     Files.copy(kafka, archives.resolve(kafka.getFileName()));
   }
 

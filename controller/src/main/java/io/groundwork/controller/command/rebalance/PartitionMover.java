@@ -2,7 +2,7 @@ package io.groundwork.controller.command.rebalance;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
-import io.groundwork.agent.query.KafkaQuery.PartitionMove;
+import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.Gate;

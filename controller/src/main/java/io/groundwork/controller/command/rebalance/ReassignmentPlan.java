@@ -2,7 +2,7 @@ package io.groundwork.controller.command.rebalance;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
-import io.groundwork.agent.query.KafkaQuery.PartitionMove;
+import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer.AssignedPartitions;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;

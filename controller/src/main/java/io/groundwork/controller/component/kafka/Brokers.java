@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
-import io.groundwork.agent.query.KafkaQuery.MetadataSource;
+import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.component.zookeeper.ZooKeeperListeners;

@@ -14,7 +14,6 @@ import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +38,8 @@ final class KafkaValidation {
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
     settings.check(KafkaValidation::clash, "port");
     settings.check(h -> ListenerValidation.check(inventory, h), "listeners");
-    settings.check(h -> directories(of(h).logDirs()), "log_dirs");
-    settings.check(KafkaValidation::zookeeperInside, "log_dirs");
+    settings.check(h -> LogDirectoryValidation.directories(of(h).logDirs()), "log_dirs");
+    settings.check(LogDirectoryValidation::zookeeperInside, "log_dirs");
     settings.check(h -> chroot(of(h)), "chroot");
     settings.check(h -> metadata(of(h)), "metadata");
     settings.check(h -> features(of(h)), "features");
@@ -145,39 +144,6 @@ final class KafkaValidation {
         ? new Violation(
             "port " + of(host).port() + " is also used by the controller on this host",
             "set another port")
-        : null;
-  }
-
-  private static @Nullable Violation directories(List<String> paths) {
-    if (paths.isEmpty()) {
-      return new Violation("log_dirs is empty", "set at least one path");
-    }
-    if (new HashSet<>(paths).size() < paths.size()) {
-      return new Violation("log_dirs has a duplicate path", "list each path once");
-    }
-    for (String path : paths) {
-      if (paths.stream().anyMatch(other -> path.startsWith(other + "/"))) {
-        return new Violation(
-            path + " is inside another log directory",
-            "set directories beside each other: a broker takes every directory in its own for a partition");
-      }
-      Violation violation = SettingRules.directory(path);
-      if (violation != null) {
-        return violation;
-      }
-    }
-    return null;
-  }
-
-  private static @Nullable Violation zookeeperInside(Host host) {
-    if (!host.has(ZooKeeper.NAME)) {
-      return null;
-    }
-    String data = ZooKeeper.settings(host).dataDir();
-    return of(host).logDirs().stream().anyMatch(path -> (data + "/").startsWith(path + "/"))
-        ? new Violation(
-            "ZooKeeper's data_dir " + data + " is inside a log directory",
-            "set directories beside each other: a broker takes every directory in its own for a partition")
         : null;
   }
 

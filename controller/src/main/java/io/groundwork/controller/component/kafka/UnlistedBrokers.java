@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.query.Answer.PartitionHealth;
-import io.groundwork.agent.query.KafkaQuery.BrokerSet;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.Event.Finding;

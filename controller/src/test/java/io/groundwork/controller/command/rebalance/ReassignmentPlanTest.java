@@ -82,8 +82,7 @@ class ReassignmentPlanTest {
   void aBatchTakesAMinuteAndHasAtLeastOneMove() {
     List<PlannedMove> steps = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      var move =
-          new io.groundwork.agent.query.KafkaQuery.PartitionMove("t", i, List.of(0), List.of(1));
+      var move = new io.groundwork.agent.query.PartitionMove("t", i, List.of(0), List.of(1));
       steps.add(new PlannedMove(move, i < 3 ? 30 : 100));
     }
     assertThat(ReassignmentPlan.batches(steps, 1))

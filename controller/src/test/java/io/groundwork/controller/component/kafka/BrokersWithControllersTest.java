@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.KafkaQuery.MetadataSource;
+import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Gate;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.KafkaQuery.PartitionMove;
+import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
