@@ -388,13 +388,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- -Dsuite=ci: the lab tests that CI runs after those of the main job. -->
-      <id>suite-ci</id>
-      <activation>
-        <property><name>suite</name><value>ci</value></property>
-      </activation>
+      <!-- What .ci/run tests: the same as without a profile, and the lab tests tagged for CI. One run shares the lab's states. -->
+      <id>ci</id>
       <properties>
-        <it.excludedGroups>main-job</it.excludedGroups>
+        <it.groups>main-job,ci</it.groups>
       </properties>
     </profile>
     <profile>
