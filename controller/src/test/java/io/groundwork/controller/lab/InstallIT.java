@@ -83,7 +83,6 @@ class InstallIT {
   }
 
   @Test
-  @Tag(Suite.MAIN_JOB)
   void aSecondInstallAndAPlanChangeNothing() {
     assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
     Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(0);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 @UnderLoad
 @Tag(Suite.CHANGES)
-@OnLab(LabState.BARE)
+@OnLab(value = LabState.BARE, eachTest = true)
 class KafkaChangeIT {
   private static final String CONTROLLER = "kafka-controller.service";
   private static final String BROKER = "kafka.service";
@@ -38,12 +38,22 @@ class KafkaChangeIT {
 
   @Test
   @Tag(Suite.CI)
+  void anInterruptedUpgradeContinuesWithTheMembersThatAreLeft() throws InterruptedException {
+    Groundwork.install(KafkaTarballs.withVersion(lab.kafka4Inventory(), KafkaTarballs.OLD_4))
+        .expectExit(0);
+    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LOAD)) {
+      continueAnInterruptedUpgrade();
+      lab.endWithoutRefusal(load, "interrupted upgrade");
+    }
+  }
+
+  @Test
   void theSoftwareCanGoBackUntilTheFeaturesAreRaised() throws InterruptedException {
     HostsYaml former = KafkaTarballs.withVersion(lab.kafka4Inventory(), KafkaTarballs.OLD_4);
     Groundwork.install(former).expectExit(0);
     tools.run("kafka-topics.sh", "--create --topic " + TOPIC_WITHOUT_SETTINGS);
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LOAD)) {
-      continueAnInterruptedUpgrade();
+      Groundwork.install(wanted).expectExit(0);
       checkRestarts(() -> Groundwork.install(former).expectExit(0));
       upgradeWithOtherHeaps();
       raiseFeatures();

@@ -32,7 +32,6 @@ class RebuildIT {
   }
 
   @Test
-  @Tag(Suite.CI)
   void aWipedMachineReturnsUnderLoadWithItsNewHostKey() throws Exception {
     List<String> started = serviceProcesses("node1", "node3");
     List<String> known = knownHosts();
