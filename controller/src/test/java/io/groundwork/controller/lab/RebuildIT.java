@@ -144,7 +144,9 @@ class RebuildIT {
 
       assertThat(rebuilds.rebuild("node2").expectExit(3).out()).contains("--lose alone");
       assertThat(lab.asRoot("node2", "systemctl is-active kafka || true")).isEqualTo("inactive");
-      rebuilds.rebuild("node2", "--lose", "alone").expectExit(0);
+      assertThat(rebuilds.rebuild("node2", "--lose", "alone").expectExit(0).events("gate"))
+          .extracting(gate -> gate.path("gate").asText())
+          .contains("lost partitions have a leader");
       rebuilds.verify();
     } finally {
       KafkaTools.of(lab).run("kafka-topics.sh", "--delete --topic alone");

@@ -123,6 +123,7 @@ final class KafkaPhases {
     brokers.reachable().forEach(b -> gates.add(new BrokerRegistered(brokers, b)));
     brokers.reachable().forEach(b -> MetricsEndpoint.addGate(b.host(), NAME, gates));
     gates.add(new OneController(brokers));
+    gates.addAll(LostPartitionsLed.of(brokers, planContext));
     gates.add(new PartitionsInSync(brokers, brokers.unreachable()));
     brokers.reachable().forEach(b -> gates.add(new PortAnswersFromPeers(brokers, b)));
     gates.addAll(LeadersReturned.without(brokers, NONE));
