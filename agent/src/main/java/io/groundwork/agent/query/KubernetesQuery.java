@@ -114,6 +114,22 @@ public sealed interface KubernetesQuery extends NodeQuery {
    */
   record RemoveNode(String node, boolean isGone, int timeoutMillis) implements KubernetesQuery {}
 
+  /**
+   * Cordons a node and evicts its pods, as far as their disruption budgets allow. Answered with
+   * {@link Answer.Text} if none is left. After a failure the node stays cordoned, so that the next
+   * attempt continues.
+   */
+  record Drain(String node, int timeoutMillis) implements KubernetesQuery {}
+
+  /**
+   * Uncordons a node after {@link Drain}, unless it was cordoned before that. Answered with {@link
+   * Answer.Text}.
+   *
+   * @param awaitsWorkloads whether to fail until the workloads that the drain disturbed are ready
+   */
+  record EndDrain(String node, boolean awaitsWorkloads, int timeoutMillis)
+      implements KubernetesQuery {}
+
   /** Reads the credentials of the cluster's administrator. Answered with {@link Answer.Text}. */
   record AdminConfig(int timeoutMillis) implements KubernetesQuery, NodeQuery.ReadOnly {}
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -19,16 +20,13 @@ public interface RebootHooks {
   default void checkReboot(
       PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {}
 
-  /**
-   * Returns the phases that move the host's work to others. Hosts with such phases reboot one at a
-   * time. They must be safe to repeat.
-   */
-  default List<Phase> phasesBeforeReboot(PlanContext planContext, Host host) {
+  /** Returns gates that must pass before anything on the host is drained or stopped. */
+  default List<Gate> gatesBeforeReboot(PlanContext planContext, Host host) {
     return List.of();
   }
 
-  /** Returns the phases that give the host work again, before the component's own gates. */
-  default List<Phase> phasesAfterReboot(PlanContext planContext, Host host) {
-    return List.of();
+  /** Returns how the host's work moves to others; empty if it stays. */
+  default Optional<HostDrain> drain(PlanContext planContext, Host host) {
+    return Optional.empty();
   }
 }

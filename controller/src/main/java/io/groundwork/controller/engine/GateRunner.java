@@ -94,6 +94,11 @@ public final class GateRunner {
     steps.forEach(step -> requireOpen(List.of(new PolledStep(step, context.sessionPool()))));
   }
 
+  /** Runs a step until it passes, and returns whether it did. A failure does not stop the run. */
+  public boolean attempt(Step step) {
+    return findClosedGates(List.of(new PolledStep(step, context.sessionPool()))).isEmpty();
+  }
+
   /** Returns a phase whose steps run among its gates, before those that write. */
   Phase withStepsAsGates(Phase phase) {
     List<Gate> gates = new ArrayList<>();

@@ -62,7 +62,7 @@ public final class FakeSession implements Session {
       };
 
   long clockOffset;
-  private volatile boolean finishing;
+  volatile boolean finishing;
   private Consumer<SessionException> onLoss = exception -> {};
 
   public FakeSession(String name, ActionJournal journal) {

@@ -49,7 +49,7 @@ public final class RunScenario {
   public final Map<String, FakeComponent> components = new LinkedHashMap<>();
   public final List<Event> events = Collections.synchronizedList(new ArrayList<>());
   private final Ticker ticker = new FakeTicker();
-  public final Cancellation cancellation = new Cancellation();
+  public Cancellation cancellation = new Cancellation();
   private final Map<String, List<String>> roles = new LinkedHashMap<>();
   private final @Nullable PlanContextBuilder cluster;
   public List<String> limit = List.of();
@@ -147,6 +147,12 @@ public final class RunScenario {
     RunInputs inputs = inputs();
     RunScope scope = RunScope.of(inputs.inventory(), inputs.components().keySet(), limit, only, 8);
     return new OperationRunner(inputs, scope, cancellation).run(operation);
+  }
+
+  /** Lets another run follow one that was cancelled. */
+  public void forgetCancellation() {
+    cancellation = new Cancellation();
+    nodes.values().forEach(node -> node.finishing = false);
   }
 
   public RunInputs inputs() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Turns three bare hosts into a Kubernetes cluster that runs ZooKeeper and Kafka, with one install.
  * ZooKeeper has local volumes, and Kafka has volumes on the lab's stand-in for NFS. Then a worker
- * joins, is reinstalled, and leaves.
+ * joins, is reinstalled, and leaves, and another one reboots.
  */
 @Tag(Suite.KUBERNETES)
 @OnLab(own = true)
@@ -62,6 +62,35 @@ class KubernetesClusterIT {
                     preference:
                       matchExpressions:
                         - {key: kubernetes.io/hostname, operator: In, values: [node4]}
+      """;
+
+  /** Two obstacles to a drain of node2: a pod without a controller, and one with a budget. */
+  private static final String OBSTACLES =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: bare, namespace: default}
+      spec:
+        nodeName: node2
+        terminationGracePeriodSeconds: 1
+        containers: [{name: bare, image: "zookeeper:@version@", command: [sleep, infinity]}]
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: protected, namespace: default}
+      spec:
+        selector: {matchLabels: {app: protected}}
+        template:
+          metadata: {labels: {app: protected}}
+          spec:
+            nodeSelector: {kubernetes.io/hostname: node2}
+            terminationGracePeriodSeconds: 1
+            containers: [{name: guest, image: "zookeeper:@version@", command: [sleep, infinity]}]
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: protected, namespace: default}
+      spec: {minAvailable: 1, selector: {matchLabels: {app: protected}}}
       """;
 
   private final Lab lab;
@@ -218,6 +247,66 @@ class KubernetesClusterIT {
     assertThat(lab.asRoot(WORKER, "ls /etc/kubernetes")).doesNotContain("kubelet.conf");
 
     assertThat(processes()).containsAll(before);
+  }
+
+  @Test
+  @Order(5)
+  void aNodeRebootsOnlyWhenItIsDrainedAndAKilledRunContinues(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    String version = inventory().get("/components/kubernetes-zookeeper/version");
+    Path obstacles =
+        Files.writeString(directory.resolve("pods.yaml"), OBSTACLES.replace("@version@", version));
+    tools.run("apply", "--filename=" + obstacles);
+    tools.run("rollout", "status", "deployment/protected", "--timeout=2m");
+    String bootId = "cat /proc/sys/kernel/random/boot_id";
+    String before = lab.asRoot("node2", bootId);
+
+    assertThat(rebootNode2().await(TIMEOUT).expectExit(3).out())
+        .contains("default/bare", "it could not be drained");
+    assertThat(drainMarks()).isEmpty();
+    tools.run("delete", "pod", "bare");
+
+    try (KafkaLoad load = KafkaLoad.start(brokers(), LoadSettings.of("rebooting"))) {
+      RunningCommand killed = rebootNode2();
+      while (podsOnNode2().stream().anyMatch(pod -> pod.startsWith("kafka-"))) {
+        if (killed.endsWithin(Duration.ofSeconds(3))) {
+          throw new AssertionError("the run has ended\n" + killed.await(TIMEOUT));
+        }
+      }
+      killed.kill();
+      killed.await(TIMEOUT);
+      assertThat(podsOnNode2()).anyMatch(pod -> pod.startsWith("protected-"));
+      assertThat(drainMarks()).startsWith("true").contains("kafka/StatefulSet/kafka");
+      assertThat(lab.asRoot("node2", bootId)).isEqualTo(before);
+      tools.run("delete", "poddisruptionbudget", "protected");
+
+      rebootNode2().await(TIMEOUT).expectExit(0);
+      lab.end(load, "a drained node");
+    }
+    assertThat(lab.asRoot("node2", bootId)).isNotEqualTo(before);
+    assertThat(drainMarks()).isEmpty();
+    assertThat(podsOnNode2())
+        .anyMatch(pod -> pod.matches("kafka-.* True"))
+        .anyMatch(pod -> pod.matches("protected-.* True"));
+  }
+
+  private RunningCommand rebootNode2() {
+    String file = inventory().remove("/hosts/" + WORKER).write().toString();
+    return Groundwork.start("reboot", "-i", file, "--limit", "node2", "--yes", "--output", "json");
+  }
+
+  /** Returns whether a node is cordoned, and the record of its drain; empty for neither. */
+  private String drainMarks() {
+    return String.join(
+        "", tools.list("nodes", "{.spec.unschedulable}{.metadata.annotations.groundwork-drain}"));
+  }
+
+  /** Returns each pod on node2 with its readiness. */
+  private List<String> podsOnNode2() {
+    String ready = "{.status.conditions[?(@.type==\"Ready\")].status}";
+    return tools.list("pods", "{.metadata.name} {.spec.nodeName} " + ready).stream()
+        .filter(pod -> pod.contains(" node2 "))
+        .toList();
   }
 
   /** Returns the services on the first three hosts and the containers, with their starts. */

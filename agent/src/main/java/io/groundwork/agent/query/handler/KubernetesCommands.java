@@ -78,6 +78,12 @@ final class KubernetesCommands {
       if (query instanceof KubernetesQuery.RemoveNode removal) {
         return removeNode(removal);
       }
+      if (query instanceof KubernetesQuery.Drain drain) {
+        return new DrainCommands(commands, drain.node(), limit).drain();
+      }
+      if (query instanceof KubernetesQuery.EndDrain end) {
+        return new DrainCommands(commands, end.node(), limit).end(end.awaitsWorkloads());
+      }
       return new Answer.Text(Files.readString(root.resolve(Kubectl.ADMIN.substring(1))));
     } catch (IOException e) {
       return new Answer.Failure(ResourceErrors.describe(e), false);
@@ -246,18 +252,6 @@ final class KubernetesCommands {
     }
   }
 
-  /**
-   * Returns why pods cannot move. Pods without a controller would be lost, so waiting is useless.
-   * Those of a DaemonSet that was just deleted end by themselves.
-   */
-  private static Answer notDrained(String output) {
-    String reason = Kubectl.problem(output);
-    return output.contains("cannot delete Pods")
-        ? new Answer.Failure(
-            reason.replace(" (use --force to override)", "") + "; delete these pods first", true)
-        : new Answer.Failure(reason, false);
-  }
-
   private Answer removeNode(KubernetesQuery.RemoveNode query) throws IOException {
     Duration limit = Duration.ofMillis(query.timeoutMillis());
     CommandResult known =
@@ -271,21 +265,13 @@ final class KubernetesCommands {
           : failure(known);
     }
     if (!query.isGone()) {
-      CommandResult drained =
-          commands.run(
-              limit,
-              Kubectl.command(
-                  "drain",
-                  query.node(),
-                  "--ignore-daemonsets",
-                  "--delete-emptydir-data",
-                  "--timeout=" + Math.max(1, limit.toSeconds() - 5) + "s"));
-      if (!drained.ok()) {
+      Answer drained = new DrainCommands(commands, query.node(), limit).evict();
+      if (drained instanceof Answer.Failure) {
         if (!known.output().contains("true")) {
           // The node stays, so it accepts pods again.
           commands.run(limit, Kubectl.command("uncordon", query.node()));
         }
-        return notDrained(drained.output());
+        return drained;
       }
     }
     return text(limit, Kubectl.command("delete", "node", query.node()));

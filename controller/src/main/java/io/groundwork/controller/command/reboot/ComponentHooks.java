@@ -3,11 +3,13 @@ package io.groundwork.controller.command.reboot;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -37,16 +39,29 @@ record ComponentHooks(RunContext context, PlanContext planContext) {
                     findings));
   }
 
-  List<Phase> phasesBefore(String name) {
-    return hooks(components(name))
-        .flatMap(each -> each.phasesBeforeReboot(planContext, host(name)).stream())
-        .toList();
+  /** Returns the gates that must pass before the host is drained or its services stop. */
+  List<Gate> gatesBefore(String name) {
+    List<Gate> gates = new ArrayList<>();
+    drains(name).forEach(drain -> gates.addAll(drain.gatesBefore()));
+    hooks(components(name))
+        .forEach(each -> gates.addAll(each.gatesBeforeReboot(planContext, host(name))));
+    return gates;
   }
 
-  List<Phase> phasesAfter(String name, String component) {
-    return hooks(components(name).filter(each -> each.schema().name().equals(component)))
-        .flatMap(each -> each.phasesAfterReboot(planContext, host(name)).stream())
-        .toList();
+  List<HostDrain> drains(String name) {
+    return drains(name, components(name));
+  }
+
+  List<HostDrain> drains(String name, String component) {
+    return drains(name, components(name).filter(each -> each.schema().name().equals(component)));
+  }
+
+  private List<HostDrain> drains(String name, Stream<Component> components) {
+    return hooks(components).flatMap(each -> each.drain(planContext, host(name)).stream()).toList();
+  }
+
+  boolean isDrained(String name) {
+    return !drains(name).isEmpty();
   }
 
   Stream<Component> components(String name) {

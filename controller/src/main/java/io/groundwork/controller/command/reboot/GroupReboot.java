@@ -6,14 +6,12 @@ import io.groundwork.controller.command.reboot.RebootRecord.Stage;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.session.SessionException;
@@ -61,7 +59,7 @@ final class GroupReboot {
       refreshFacts(names(hosts));
       rejoin();
     } catch (RunAbortedException | SessionException e) {
-      hosts.stream().filter(RebootHost::isUnfinished).forEach(GroupReboot::noteUnfinished);
+      hosts.stream().filter(RebootHost::isUnfinished).forEach(this::noteUnfinished);
       throw e;
     }
     for (RebootHost host : hosts) {
@@ -78,13 +76,32 @@ final class GroupReboot {
         .gateRunner()
         .withShortTimeouts()
         .requireOpen(names.stream().<Gate>map(name -> new ClockCorrect(name, others)).toList());
+    services
+        .gateRunner()
+        .requireOpen(names.stream().flatMap(name -> hooks().gatesBefore(name).stream()).toList());
     services.awaitStopGates(names);
     for (RebootHost host : leaving) {
       context.cancellation().throwIfCancelled();
+      boolean isUntouched = !host.isUnfinished();
       host.begin(hooks().dataDirectories(host.name()));
-      apply(hooks().phasesBefore(host.name()));
+      for (HostDrain drain : hooks().drains(host.name())) {
+        if (!services.gateRunner().attempt(drain.begin())) {
+          throw cancelDrain(host, drain, isUntouched);
+        }
+      }
     }
     services.stop(names);
+  }
+
+  private RunAbortedException cancelDrain(RebootHost host, HostDrain drain, boolean wasUntouched) {
+    if (services.gateRunner().attempt(drain.cancel()) && wasUntouched) {
+      host.removeRecord();
+    }
+    return context.refuse(
+        host.name(),
+        "not rebooted",
+        "it could not be drained",
+        "Fix what keeps its pods from moving, then run the same command again.");
   }
 
   /** If a machine fails, the others of the group start their services before the run ends. */
@@ -130,19 +147,20 @@ final class GroupReboot {
     phases.forEach(
         (component, all) -> {
           services.start(component, names(hosts));
-          hosts.forEach(host -> apply(hooks().phasesAfter(host.name(), component)));
+          hosts.forEach(host -> hooks().drains(host.name(), component).forEach(this::endDrain));
           all.forEach(this::verify);
         });
   }
 
-  private void apply(List<Phase> phases) {
-    if (!phases.isEmpty()) {
-      new PhaseScheduler(context, services.gateRunner())
-          .apply(new Planner(context).plan(new PhaseList(phases), services.planContext()));
-    }
+  private void endDrain(HostDrain drain) {
+    services.gateRunner().requireOpen(drain.gatesAfter());
+    services.gateRunner().run(List.of(drain.end()));
   }
 
-  /** Only the phase of a clustered service returns leaders and sends test messages. */
+  /**
+   * The phase of a clustered service returns leaders and sends test messages. The components of a
+   * drained host send their test data, too, because its network was set up anew.
+   */
   private void verify(Phase phase) {
     boolean isService = phase.rollingRestartPolicy() != null;
     List<Gate> gates =
@@ -152,6 +170,10 @@ final class GroupReboot {
     services.gateRunner().requireOpen(gates.stream().filter(gate -> !gate.writes()).toList());
     if (isService) {
       services.gateRunner().run(phase.steps());
+    }
+    if (isService
+        || hosts.stream()
+            .anyMatch(h -> h.host().has(phase.component()) && hooks().isDrained(h.name()))) {
       services.gateRunner().requireOpen(gates.stream().filter(Gate::writes).toList());
     }
   }
@@ -165,7 +187,7 @@ final class GroupReboot {
             .map(component -> ClusteredComponent.clusterOf(component, inventory))
             .filter(Objects::nonNull)
             .collect(Collectors.toSet());
-    boolean isDrained = hosts.stream().anyMatch(h -> !hooks().phasesBefore(h.name()).isEmpty());
+    boolean isDrained = names(hosts).stream().anyMatch(hooks()::isDrained);
     return context.runInputs().components().values().stream()
         .filter(
             component ->
@@ -176,10 +198,12 @@ final class GroupReboot {
         .collect(Collectors.toSet());
   }
 
-  private static void noteUnfinished(RebootHost host) {
+  private void noteUnfinished(RebootHost host) {
     host.note(
-        "not finished: it may be out of service. The same command continues here; 'groundwork"
-            + " start' only starts its Kafka and ZooKeeper services");
+        "not finished: it may be out of service. The same command continues here; "
+            + (hooks().isDrained(host.name())
+                ? "'kubectl uncordon' only lets it run pods again"
+                : "'groundwork start' only starts its Kafka and ZooKeeper services"));
   }
 
   private ComponentHooks hooks() {

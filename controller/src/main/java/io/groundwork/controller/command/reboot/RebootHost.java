@@ -151,6 +151,8 @@ final class RebootHost {
   void removeRecord() {
     if (recordText != null) {
       apply(new File.Reverted(RebootQuery.RECORD, recordText));
+      record = null;
+      recordText = null;
     }
   }
 

@@ -62,12 +62,7 @@ public final class RebootOperation implements Operation {
       }
     }
     if (!waiting.isEmpty()) {
-      try {
-        rebootAll(context, services, waiting);
-      } finally {
-        // Phases that drain a node mark all hosts as complete.
-        context.hostOutcomes().markIncomplete(waiting.keySet());
-      }
+      rebootAll(context, services, waiting);
     }
     if (!options.dryRun()) {
       context.cancellation().throwIfCancelled();

@@ -68,7 +68,7 @@ final class RebootOrder implements RestartGroup.Rules {
   @Override
   public @Nullable String obstacle(Set<String> hosts) {
     ComponentHooks hooks = new ComponentHooks(context, services.planContext());
-    if (hosts.stream().filter(host -> !hooks.phasesBefore(host).isEmpty()).count() > 1) {
+    if (hosts.stream().filter(hooks::isDrained).count() > 1) {
       return "nodes are drained one at a time";
     }
     for (Phase phase : services.phases()) {

@@ -44,8 +44,22 @@ record RebootPreflight(RunContext context, ClusterServices services) {
     }
     List<String> names = hosts.stream().map(RebootHost::name).toList();
     services.phases().forEach(phase -> checkCluster(phase, names, stopped, findings));
+    checkDrainedAlone(names.stream().filter(stopped::containsKey).toList(), hooks, findings);
     if (!RestartRisks.report(context, findings.all())) {
       throw new RunAbortedException("the machines cannot reboot now");
+    }
+  }
+
+  /** Machines with a stopped service go together, but no two of them may be drained at once. */
+  private static void checkDrainedAlone(
+      List<String> stopped, ComponentHooks hooks, Findings findings) {
+    List<String> drained = stopped.stream().filter(hooks::isDrained).toList();
+    for (String host : drained.stream().skip(1).toList()) {
+      new HostCheck(findings, host, "member-stopped")
+          .error(
+              "a service does not run here, and on " + drained.get(0),
+              "such machines reboot together, but nodes are drained one at a time",
+              "Start it first: groundwork start --limit " + host);
     }
   }
 

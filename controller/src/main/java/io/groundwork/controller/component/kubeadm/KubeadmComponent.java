@@ -7,6 +7,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
@@ -188,6 +189,11 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
   public void checkReboot(
       PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {
     NodeReboot.check(planContext, host, findings);
+  }
+
+  @Override
+  public Optional<HostDrain> drain(PlanContext planContext, Host host) {
+    return NodeDrain.of(planContext, host);
   }
 
   @Override

@@ -10,12 +10,27 @@ final class NodeReboot {
   private NodeReboot() {}
 
   static void check(PlanContext planContext, Host host, Findings findings) {
-    if (KubeNode.of(planContext, host).isMember()) {
+    KubeNode node = KubeNode.of(planContext, host);
+    if (!node.isMember()) {
+      return;
+    }
+    String leaveOut = "leave it out: --limit '!" + host.name() + "'";
+    int controlPlanes = KubeNode.controlPlanes(planContext.inventory()).size();
+    if (NodeDrain.of(planContext, host).isEmpty()) {
       new HostCheck(findings, host.name(), "node-drain")
           .error(
-              "it is a node of a Kubernetes cluster that Groundwork cannot drain",
-              "its pods would end without regard for the others",
-              "Drain and reboot it by hand, and leave it out: --limit '!" + host.name() + "'");
+              "it is a node of a Kubernetes cluster that the inventory does not describe",
+              "Groundwork cannot drain it, so its pods would end without regard for the others",
+              "Drain and reboot it by hand, and " + leaveOut);
+    } else if (node.settings().controlPlane() && controlPlanes < 3) {
+      new HostCheck(findings, host.name(), "control-plane-reboot")
+          .warning(
+              controlPlanes == 1
+                  ? "it is the only control plane of the Kubernetes cluster"
+                  : "it is one of two control planes, and etcd needs both",
+              "while it reboots, the API does not answer and no pod is started or replaced; pods on"
+                  + " other nodes keep running",
+              "If that must not happen, use three control planes, or " + leaveOut);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kubeadm.ImageSupply;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -29,7 +30,7 @@ import java.util.Optional;
 
 /** Runs Kafka in the Kubernetes cluster, on the hosts with the role. */
 @AutoService(Component.class)
-public final class KubernetesKafkaComponent implements KubernetesWorkload {
+public final class KubernetesKafkaComponent implements KubernetesWorkload, RebootHooks {
   private static final String NAME = KubernetesKafka.NAME;
 
   @Override
@@ -131,6 +132,18 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload {
         new BrokersRegistered(controlPlane, service, first, settings.isKraft()),
         new MessagesFromOutside(controlPlane, service, first),
         new MessagesFromInside(controlPlane, service));
+  }
+
+  @Override
+  public List<Gate> gatesBeforeReboot(PlanContext planContext, Host host) {
+    Inventory inventory = planContext.inventory();
+    Optional<StatefulService> service = KubernetesKafka.service(inventory);
+    Optional<Host> controlPlane = WorkloadPhases.controlPlane(planContext);
+    return service.isEmpty() || controlPlane.isEmpty()
+        ? List.of()
+        : List.of(
+            new OtherPodsInSync(
+                controlPlane.get(), service.get(), settings(inventory).nodePort(), host));
   }
 
   /** Returns the port of each broker at a node; any node forwards any of them. */

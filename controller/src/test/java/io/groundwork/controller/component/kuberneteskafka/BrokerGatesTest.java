@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FakeQueries;
@@ -114,5 +115,34 @@ class BrokerGatesTest {
         .isEqualTo(
             new KubernetesQuery.Run(
                 "kafka", "kafka-0", "kafka", List.of("sh", "/config/messages.sh", "3"), 600_000));
+  }
+
+  private static Verdict mayGo(String pods, List<Integer> inSync) {
+    PlanContextBuilder cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");
+    Gate gate =
+        new KubernetesKafkaComponent()
+            .gatesBeforeReboot(cluster.planContext(), cluster.host("node2"))
+            .get(0);
+    return FakeQueries.check(
+        gate,
+        (host, query) -> {
+          if (query instanceof KafkaQuery.Partitions partitions) {
+            PartitionCounter counter = new PartitionCounter(partitions, List.of(0, 1, 2));
+            counter.add(0, List.of(new Answer.PartitionReplicas("t", 0, List.of(0, 1, 2), inSync)));
+            return new Answer.Partitions(List.of(0, 1, 2), 0, List.of(0, 1, 2), counter.counts());
+          }
+          return new Answer.Text(pods);
+        });
+  }
+
+  @Test
+  void aNodeIsDrainedOnlyWhileTheBrokersOnOtherNodesAreInSync() {
+    String placed = "kafka-0\tnode1\nkafka-1\tnode3\nkafka-2\tnode2";
+    assertThat(mayGo(placed, List.of(0, 2)))
+        .isEqualTo(
+            new Verdict.NotYet("partitions not in full ISR: 1 (t-0 has [0, 2] of [0, 1, 2])"));
+    assertThat(mayGo(placed, List.of(0, 1))).isInstanceOf(Verdict.Pass.class);
+    assertThat(mayGo("kafka-0\tnode1\nkafka-1\tnode3\nkafka-2", List.of(0, 1)))
+        .isEqualTo(new Verdict.Pass("no broker runs there"));
   }
 }
