@@ -213,7 +213,8 @@ public final class Lab implements AutoCloseable {
 
   /**
    * Returns a digest of the names, sizes, times, modes and owners of all files that an install
-   * could change on a host, except the installer's own directory.
+   * could change on a host, except the installer's own directory. ZooKeeper's transaction logs are
+   * left out, because a running member also records there the sessions that only read.
    */
   public String fingerprint(String node) {
     return asRoot(
@@ -223,7 +224,7 @@ public final class Lab implements AutoCloseable {
         # A host that has just booted is still writing files of its own.
         systemctl is-system-running --wait >/dev/null || true
         find /opt /etc /var/lib/zookeeper /var/lib/kafka /var/lib/kafka-controller /data* \
-          -printf '%p %s %T@ %m %U %G\\n' 2>/dev/null | sort | sha256sum
+          ! -path '*/version-2/log.*' -printf '%p %s %T@ %m %U %G\\n' 2>/dev/null | sort | sha256sum
         """);
   }
 

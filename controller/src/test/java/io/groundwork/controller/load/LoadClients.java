@@ -67,7 +67,8 @@ record LoadClients(Map<String, Object> connection, LoadSettings settings) {
     settings.put("acks", "all");
     settings.put("enable.idempotence", true);
     // Fewer requests for the same messages, since brokers and load share the machine's few cores.
-    settings.put("linger.ms", 50);
+    // A measured pause includes this time.
+    settings.put("linger.ms", 200);
     settings.put("key.serializer", ByteArraySerializer.class);
     settings.put("value.serializer", ByteArraySerializer.class);
     return new KafkaProducer<>(settings);
