@@ -23,6 +23,11 @@ public final class DataDirectoryCheck {
               + "|/usr(/local)?/(bin|etc|games|include|lib|lib64|libexec|local|man|sbin|share|src)"
               + "|/var/(backups|cache|crash|db|empty|lib|lock|log|mail|run|spool|tmp)");
 
+  /** The trees that install unpacks and replaces, and the links to them. */
+  private static final Pattern PROGRAMS =
+      Pattern.compile(
+          "/opt/(kafka|zookeeper)/(current|[0-9]+\\.[0-9]+\\.[^/]+)(/.*)?|/opt/(jdk|jmx-agent|kafka-plugins)/.*");
+
   private DataDirectoryCheck() {}
 
   /**
@@ -39,6 +44,14 @@ public final class DataDirectoryCheck {
           path + " is a system directory",
           "the user " + service + " would become its owner, and other users would lose access",
           "Set a subdirectory, for example " + path + "/" + service + ".");
+      return;
+    }
+    if (PROGRAMS.matcher(path).matches()
+        || PROGRAMS.matcher(PathFileSystem.withoutLinks(facts, path)).matches()) {
+      check.error(
+          path + " is inside an installed program",
+          "install replaces that tree, and the data would be deleted or left behind",
+          "Set a directory outside of it, for example /var/lib/" + service + ".");
       return;
     }
     if (existing == null) {

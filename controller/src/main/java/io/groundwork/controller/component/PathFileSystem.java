@@ -38,7 +38,7 @@ public final class PathFileSystem {
   }
 
   /** Follows the last link in a path that the facts know. */
-  private static String withoutLinks(Facts facts, String path) {
+  public static String withoutLinks(Facts facts, String path) {
     for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
       FileFact there = facts.files().get(path.substring(0, end));
       if (there != null && there.type().equals("link") && there.content().startsWith("/")) {

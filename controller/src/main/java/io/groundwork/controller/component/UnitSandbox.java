@@ -91,7 +91,7 @@ public final class UnitSandbox {
   private UnitSandbox() {}
 
   /**
-   * Returns the paths whose state is needed to choose the options.
+   * Returns the paths whose state is needed to choose the options, and to check the ports.
    *
    * @param data the service's data directories
    */
@@ -99,6 +99,7 @@ public final class UnitSandbox {
     List<String> paths = new ArrayList<>(parents(data));
     paths.add(UnitDropIns.capabilityLines(unit));
     paths.add(UnitDropIns.place(unit));
+    paths.add(PortCheck.FIRST_UNPRIVILEGED_FILE);
     return paths;
   }
 

@@ -7,6 +7,8 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the file systems and owners of data directories. */
 class DataDirectoryCheckTest {
@@ -115,6 +117,44 @@ class DataDirectoryCheckTest {
   void theTransactionLogDirectoryIsCheckedInTheSameWay() {
     cluster.set("/hosts/node1/zookeeper/properties/dataLogDir", "/mnt");
     assertThat(findings()).containsExactly("E node1 data-owner: /mnt is a system directory");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/opt/kafka/current/logs", "/opt/kafka/3.9.2/data", "/opt/jdk/17/data"})
+  void dataInsideAnInstalledProgramIsRefused(String path) {
+    logDirectory(path);
+    assertThat(findings())
+        .containsExactly("E node1 data-owner: " + path + " is inside an installed program");
+  }
+
+  @Test
+  void dataMayBeBesideTheInstalledPrograms() {
+    logDirectory("/opt/kafka/data, /opt/kafka/1, /opt/kafka/current-data");
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void directoriesOfKafkaAndZooKeeperMustNotOverlap() {
+    logDirectory("/var/lib/zookeeper/kafka");
+    cluster
+        .set("/hosts/node2/zookeeper/properties/dataLogDir", "/var/lib/kafka/zk")
+        .set("/hosts/node3/zookeeper/properties/dataLogDir", "/var/lib/zookeeper/log");
+    assertThat(findings())
+        .containsExactly(
+            "E node1 data-overlap: /var/lib/zookeeper/kafka (kafka.log_dirs) overlaps with /var/lib/zookeeper (ZooKeeper's data)",
+            "E node2 data-overlap: /var/lib/kafka (kafka.log_dirs) overlaps with /var/lib/kafka/zk (ZooKeeper's data)");
+  }
+
+  @Test
+  void aLinkDoesNotHideThatTwoLogDirectoriesAreOne() {
+    logDirectory("/mnt/a/kafka, /data/kafka");
+    cluster.facts("node1").link("/data", "/mnt/a");
+    assertThat(findings())
+        .containsExactly(
+            "E node1 data-overlap: /mnt/a/kafka (kafka.log_dirs) overlaps with /data/kafka (kafka.log_dirs, which is /mnt/a/kafka)");
+
+    cluster.facts("node1").link("/data", "/mnt/b");
+    assertThat(findings()).isEmpty();
   }
 
   private void logDirectory(String path) {

@@ -62,4 +62,15 @@ class DataEditsIT {
     SettingEdits.assertMessages(bootstrap, "alone", 400);
     SettingEdits.assertMessages(bootstrap, LabState.TOPIC, kept);
   }
+
+  @Test
+  void controllersMoveToAnotherDirectoryOneAtATime() {
+    int kept = SettingEdits.messages(bootstrap, LabState.TOPIC);
+    String all = "/components/kafka-controller/data_dir";
+    assertThat(edits.refusal(lab.kafka4Inventory().set(all, "/data/metadata")))
+        .contains("kafka-controller-move", "one host at a time");
+
+    edits.carryOut(inventory.set("/hosts/node2/kafka-controller/data_dir", "/data/metadata"));
+    SettingEdits.assertMessages(bootstrap, LabState.TOPIC, kept);
+  }
 }

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortCheck;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -94,6 +95,9 @@ public final class BaselineComponent implements Component {
     if (settings.transparentHugepage() == BaselineSettings.HugePages.MADVISE
         || settings.transparentHugepage() == BaselineSettings.HugePages.NEVER) {
       checks.add("huge-pages");
+    }
+    if (settings.sysctl().containsKey(PortCheck.FIRST_UNPRIVILEGED)) {
+      checks.add(PortCheck.PRIVILEGED);
     }
     return checks;
   }

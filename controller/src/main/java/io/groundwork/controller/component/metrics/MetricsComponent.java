@@ -102,9 +102,10 @@ public final class MetricsComponent implements Component {
   public void preflight(PlanContext planContext, Findings findings) {
     for (Host host : planContext.hostsWith(NAME)) {
       for (MetricsEndpoint endpoint : MetricsEndpoint.all(host)) {
-        PortCheck.check(
-            new HostCheck(findings, host.name(), "port-free"),
-            planContext.facts(host).listeners(),
+        PortCheck.checkSandboxed(
+            findings,
+            host.name(),
+            planContext.facts(host),
             List.of(new PlannedPort(endpoint.port(), NAME + "." + endpoint.setting(), "")),
             endpoint.component() + ".service");
       }

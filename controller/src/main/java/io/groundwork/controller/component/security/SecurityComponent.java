@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -130,9 +129,10 @@ public final class SecurityComponent implements Component {
     authority.warnIfTrustedAsAWhole();
     for (Host host : hosts) {
       for (EncryptedPort port : ports(host)) {
-        PortCheck.check(
-            new HostCheck(findings, host.name(), "port-free"),
-            planContext.facts(host).listeners(),
+        PortCheck.checkSandboxed(
+            findings,
+            host.name(),
+            planContext.facts(host),
             List.of(new PlannedPort(port.port(), NAME + "." + port.setting(), "")),
             port.service() + ".service");
       }

@@ -23,6 +23,11 @@ public final class ZooKeeper {
     return host.settings(NAME, ZooKeeperSettings.class);
   }
 
+  /** Returns the directories in which a member keeps its data. */
+  public static List<String> directories(Host host) {
+    return MemberData.directories(host);
+  }
+
   /**
    * Checks whether the host is a member according to the inventory, even if its settings are
    * invalid.

@@ -42,11 +42,8 @@ final class ZooKeeperPreflight {
       }
       ZooKeeperSettings settings = ZooKeeper.settings(host);
       examineId(new HostCheck(findings, host.name(), "zookeeper-id"), host, facts, ids);
-      PortCheck.check(
-          new HostCheck(findings, host.name(), "port-free"),
-          facts.listeners(),
-          ports(planContext, host),
-          ZooKeeper.UNIT);
+      PortCheck.checkSandboxed(
+          findings, host.name(), facts, ports(planContext, host), ZooKeeper.UNIT);
       UnitDropIns.check(findings, host.name(), facts, ZooKeeper.UNIT);
       for (String path : MemberData.directories(host)) {
         boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);

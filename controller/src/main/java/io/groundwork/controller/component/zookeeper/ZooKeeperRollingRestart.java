@@ -90,13 +90,11 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     List<Finding> all = new ArrayList<>();
     for (String host : starting) {
       Member member = votingViews.ensemble().memberOn(host);
-      Finding refused = gone().of(member, data(member));
-      // The run may mount a disk that contains the data.
-      if (!MemberData.awaits(member.host(), planContext.facts(member.host()))) {
-        Optional.ofNullable(refused)
-            .or(() -> move(member).beforeStart(nodeQueries))
-            .ifPresent(all::add);
-      }
+      // A disk that the run mounts explains missing data, but not data in a former directory.
+      boolean awaitsDisk = MemberData.awaits(member.host(), planContext.facts(member.host()));
+      Optional.ofNullable(awaitsDisk ? null : gone().of(member, data(member)))
+          .or(() -> move(member).beforeStart(nodeQueries))
+          .ifPresent(all::add);
     }
     for (String host : restarting) {
       Member member = votingViews.ensemble().memberOn(host);

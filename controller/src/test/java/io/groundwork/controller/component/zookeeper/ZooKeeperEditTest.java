@@ -145,6 +145,19 @@ class ZooKeeperEditTest {
   }
 
   @Test
+  void aNewDiskDoesNotExcuseDataThatStaysBehind() {
+    stopAll();
+    cluster
+        .set("/hosts/node1/baseline/disks", "[{device: /dev/vdb, mount: /data}]")
+        .set("/components/zookeeper/data_dir", "/data/zookeeper");
+    uncopied = Map.of("version-2", "log.1");
+    assertThat(starting()).singleElement().asString().contains("its new directories lack");
+
+    uncopied = Map.of();
+    assertThat(starting()).isEmpty();
+  }
+
+  @Test
   void aSingleMemberKeepsItsLog() {
     cluster = running(PlanContextBuilder.nodes(1).set(LOG_DIR, "/data/log")).remove(LOG_DIR);
     directories.put(DATA + "/version-2", "snapshot.5");

@@ -20,6 +20,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
+import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.inventory.Host;
 import java.util.HashMap;
@@ -71,9 +72,10 @@ public final class KafkaPreflight {
   private static void examineHost(
       PlanContext planContext, Findings findings, Host host, Facts facts) {
     KafkaSettings settings = Broker.settings(host);
-    PortCheck.check(
-        new HostCheck(findings, host.name(), "port-free"),
-        facts.listeners(),
+    PortCheck.checkSandboxed(
+        findings,
+        host.name(),
+        facts,
         List.of(new PlannedPort(settings.port(), "kafka.port", host.address())),
         Broker.UNIT);
     ListenerValidation.preflight(planContext, host, findings);
@@ -86,6 +88,7 @@ public final class KafkaPreflight {
               "the libraries for snappy and zstd compression cannot be loaded from there",
               "Remount it with exec, or use other compression types.");
     }
+    DataOverlaps.check(findings, host, facts);
     for (String path : settings.logDirs()) {
       boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);
       DataDirectoryCheck.check(

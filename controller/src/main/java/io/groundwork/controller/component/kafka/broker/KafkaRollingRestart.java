@@ -118,7 +118,10 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
             .toList();
     changes.forEach(change -> change.duplicates(nodeQueries).ifPresent(findings::add));
     if (!brokers.isServing(planContext)) {
-      changes.forEach(change -> change.droppedUnasked(nodeQueries).ifPresent(findings::add));
+      // A disk that the run mounts explains missing data, but not data in a dropped directory.
+      Stream.concat(starting.stream(), restarting.stream())
+          .map(host -> brokers.brokerOn(host).logDirectories())
+          .forEach(change -> change.droppedUnasked(nodeQueries).ifPresent(findings::add));
       return findings.isEmpty() && brokers.metadataStore().needsBroker()
           ? allDataGone(starting)
           : findings;

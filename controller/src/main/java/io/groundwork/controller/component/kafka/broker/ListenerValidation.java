@@ -84,9 +84,10 @@ public final class ListenerValidation {
                 "the broker would fail to start",
                 "Correct kafka.listeners, or give the machine an address there.");
       }
-      PortCheck.check(
-          new HostCheck(findings, host.name(), "port-free"),
-          planContext.facts(host).listeners(),
+      PortCheck.checkSandboxed(
+          findings,
+          host.name(),
+          planContext.facts(host),
           List.of(new PlannedPort(listener.port(), "kafka.listeners", listener.address())),
           Broker.UNIT);
     }

@@ -213,7 +213,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
         ? "Compare the copies of each partition (du, kafka-dump-log.sh), and move the one that you do not need out of the log directories."
         : "The broker has last run without "
             + String.join(", ", unused)
-            + ". Move the content of that directory to another place, and keep it until you are sure that no message is missing. Then run install again.";
+            + ". Unless that is another mount of a directory in use, move its content to another place, and keep it until you are sure that no message is missing. Then run install again.";
   }
 
   private Finding refusal(String seen, String action) {

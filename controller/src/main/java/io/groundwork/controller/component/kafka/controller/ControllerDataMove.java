@@ -6,6 +6,7 @@ import io.groundwork.controller.component.UncopiedData;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,35 @@ record ControllerDataMove(Controller controller) {
   Optional<Finding> beforeRestart(int controllers) {
     boolean canCopy = controllers > 2 && wanted().equals(controller.settings().dataDir());
     return isPending() && !canCopy ? Optional.of(refusal("")) : Optional.empty();
+  }
+
+  /**
+   * Refuses a move in a run that restarts further controllers. A vote belongs to a directory, and
+   * the new one gets it only after all restarts, so the next controller could never stop.
+   */
+  static Optional<Finding> amongRestarts(List<Controller> restarting) {
+    List<String> moving =
+        restarting.stream()
+            .filter(each -> new ControllerDataMove(each).isPending())
+            .map(Controller::name)
+            .sorted()
+            .toList();
+    if (moving.isEmpty() || restarting.size() == 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            moving.get(0),
+            "kafka-controller-move",
+            Level.ERROR,
+            "kafka-controller.data_dir changes for "
+                + String.join(", ", moving)
+                + ", in a run that restarts "
+                + restarting.size()
+                + " controllers",
+            "a controller with a new directory votes again only after all restarts, so the next one could not stop",
+            "Change data_dir for one host at a time, under hosts, with an install for each that changes no other controller. Or run groundwork stop, move the directories, then groundwork install.",
+            false));
   }
 
   /** Refuses the start of a stopped controller unless its data has been moved. */

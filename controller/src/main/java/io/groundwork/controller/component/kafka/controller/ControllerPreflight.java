@@ -19,6 +19,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -148,9 +149,10 @@ public final class ControllerPreflight {
       PlanContext planContext, Findings findings, Host host, Facts facts) {
     KafkaControllerSettings settings = Controllers.settings(host);
     KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
-    PortCheck.check(
-        new HostCheck(findings, host.name(), "port-free"),
-        facts.listeners(),
+    PortCheck.checkSandboxed(
+        findings,
+        host.name(),
+        facts,
         List.of(new PlannedPort(settings.port(), "kafka-controller.port", host.address())),
         Controllers.UNIT);
     UnitDropIns.check(findings, host.name(), facts, Controllers.UNIT);
@@ -167,6 +169,7 @@ public final class ControllerPreflight {
     HeapCheck.check(
         new HostCheck(findings, host.name(), "heap"), facts, "The controller", settings.heap());
     if (!host.has(Broker.NAME)) {
+      DataOverlaps.check(findings, host, facts);
       ReleaseVersionCheck.check(
           new HostCheck(findings, host.name(), "release"),
           planContext.archive(kafka.archive()),

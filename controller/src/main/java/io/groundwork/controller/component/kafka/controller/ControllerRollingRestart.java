@@ -100,14 +100,17 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     }
     for (Controller controller : controllers.reachable()) {
       ControllerDataMove move = new ControllerDataMove(controller);
-      if (isEmpty(controller, format) || awaitsDisk(controller)) {
-        continue;
-      }
-      if (starting.contains(controller.name())) {
+      boolean isThere = !isEmpty(controller, format) && !awaitsDisk(controller);
+      // A disk that the run mounts explains missing data, but not data in the former directory.
+      if (starting.contains(controller.name()) && (isThere || awaitsDisk(controller))) {
         move.beforeStart(nodeQueries).ifPresent(findings::add);
-      } else if (restarting.contains(controller.name())) {
+      } else if (restarting.contains(controller.name()) && isThere) {
         move.beforeRestart(controllers.all().size()).ifPresent(findings::add);
       }
+    }
+    if (findings.isEmpty()) {
+      ControllerDataMove.amongRestarts(restarting.stream().map(controllers::controllerOn).toList())
+          .ifPresent(findings::add);
     }
     return findings;
   }

@@ -103,6 +103,17 @@ class LogDirectoryEditTest {
   }
 
   @Test
+  void aNewDiskDoesNotExcusePartitionsThatStayBehind() {
+    stopAll();
+    cluster
+        .set("/hosts/node2/baseline/disks", "[{device: /dev/vdb, mount: /data/3}]")
+        .set(LOG_DIRS, "[/data/1, /data/3]");
+    assertThat(starting())
+        .containsExactly(
+            "E node2 data-gone: kafka.log_dirs no longer has /data/2, which holds second-0");
+  }
+
+  @Test
   void anUnmountedDirectoryIsNotDroppedFromAStoppedCluster() {
     stopAll();
     cluster.set(LOG_DIRS, "[/data/1]");

@@ -3,13 +3,17 @@ package io.groundwork.controller.component.kafka.controller;
 import static io.groundwork.controller.fixture.Kafka4Install.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FakeQuorum;
+import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Checks whether controllers may start with the data on their disks. */
@@ -167,7 +171,7 @@ class ControllerDataMissingTest {
   @Test
   void ofThreeControllersOneAtATimeCanMoveToAnEmptyDirectory() {
     cluster.set("/components/kafka-controller/data_dir", "/data/controller");
-    assertThat(restarting("node1", "node2", "node3")).isEmpty();
+    assertThat(restarting("node2")).isEmpty();
     assertThat(checkStop("node2")).isInstanceOf(Verdict.Pass.class);
 
     quorum.voter(3000, 900).observer(3000, 100);
@@ -179,6 +183,36 @@ class ControllerDataMissingTest {
         .isEqualTo(new Verdict.NotYet("the controllers [3000] are not voters yet"));
     quorum.voter(3000, 100).observer(3000, 60_000);
     assertThat(checkStop("node2")).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void aControllerMovesOnlyInARunThatRestartsNoOther() {
+    cluster.set("/hosts/node1/kafka-controller/data_dir", "/data/controller");
+    assertThat(FindingText.problems(restarting("node1", "node3")))
+        .containsExactly(
+            "E node1 kafka-controller-move: kafka-controller.data_dir changes for node1, in a run that restarts 2 controllers");
+    assertThat(restarting("node2", "node3")).isEmpty();
+
+    cluster.set("/components/kafka-controller/data_dir", "/data/controller");
+    assertThat(restarting("node1", "node2", "node3"))
+        .singleElement()
+        .satisfies(e -> assertThat(e.seen()).contains("node1, node2, node3"))
+        .satisfies(e -> assertThat(e.action()).contains("one host at a time"));
+  }
+
+  @Test
+  void aNewDiskDoesNotExcuseMetadataThatStayBehind() {
+    cluster
+        .set("/hosts/node2/baseline/disks", "[{device: /dev/vdb, mount: /data}]")
+        .set("/hosts/node2/kafka-controller/data_dir", "/data/controller");
+    stop("node2");
+    NodeQueries uncopied = (on, query) -> new Answer.Tree(Map.of("__cluster_metadata-0", "0.log"));
+    assertThat(
+            cluster
+                .rollingRestartPolicy(CONTROLLER)
+                .membersWithoutData(List.of("node2"), List.of(), uncopied))
+        .singleElement()
+        .satisfies(e -> assertThat(e.seen()).contains("has its newest metadata in " + DATA));
   }
 
   private Verdict checkStop(String host) {
