@@ -3,6 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,14 @@ public interface RollingRestartPolicy {
    */
   default List<Step> stepsBetweenRestarts(String host) {
     return List.of();
+  }
+
+  /**
+   * Returns what must be checked between the stop and the start of a member; empty if it can simply
+   * restart. Called before its {@link #stopGates}.
+   */
+  default Optional<StopCheck> stopCheck(String host, NodeQueries nodeQueries) {
+    return Optional.empty();
   }
 
   /**

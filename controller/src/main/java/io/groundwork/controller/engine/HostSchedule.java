@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -124,12 +126,14 @@ final class HostSchedule {
     }
     ResourceApplier.ServiceEffect serviceEffect = resourceApplier.determineServiceEffect(heldBack);
     if (serviceEffect == ResourceApplier.ServiceEffect.RESTART) {
+      Optional<StopCheck> stopCheck = rollingRestart.stopCheck(host);
       resourceApplier.reportActivity(hostPhase, "waiting for its turn to restart");
       resourceApplier.measure(
           hostPhase,
           Kind.WAIT,
           "for its turn to restart",
           () -> HostExecutor.join(rollingRestart.awaitTurn(host)));
+      stopCheck.ifPresent(check -> resourceApplier.stopAndCheck(hostPhase, check));
       heldBack.forEach(this::apply);
       rollingRestart.markRestarted(host);
       return;

@@ -4,9 +4,12 @@ import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
+import io.groundwork.agent.resource.Service.ServiceStopped;
+import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.Reason;
@@ -59,6 +62,48 @@ public final class ResourceApplier {
     if (through.get() < hostPhase.resources().size()) {
       throw new RunAbortedException("the run was stopped");
     }
+  }
+
+  /**
+   * Stops the service of a phase, before its new files are written.
+   *
+   * @throws RunAbortedException if the check refuses them; the service then runs as before, unless
+   *     its files had already changed
+   */
+  void stopAndCheck(HostPhase start, StopCheck check) {
+    // Without its marker, a service compares only the present files with those of its start.
+    Resource[] services =
+        start.resources().stream()
+            .filter(Service.class::isInstance)
+            .map(Service.class::cast)
+            .map(each -> new Service(each.unit(), each.inputs(), each.record(), ""))
+            .toArray(Resource[]::new);
+    boolean hasFormerFiles =
+        determineServiceEffect(List.of(with(start, services))) == ServiceEffect.STAY;
+    apply(with(start, new ServiceStopped(check.unit())));
+    Finding refusal = check.refusal(context.sessionPool()).orElse(null);
+    if (refusal == null) {
+      return;
+    }
+    context.runInputs().events().add(refusal);
+    if (hasFormerFiles) {
+      apply(with(start, new ServiceRestarted(check.unit(), 0)));
+    }
+    String state =
+        hasFormerFiles
+            ? " has started again with its former files"
+            : " stays stopped, because it already has its new files";
+    context
+        .runInputs()
+        .events()
+        .add(new Event.Note(start.host(), start.phase().component(), check.unit() + state));
+    context.cancellation().cancel(Cancellation.CancelReason.FAILED);
+    throw new RunAbortedException(check.unit() + " must not start with its new files");
+  }
+
+  private static HostPhase with(HostPhase hostPhase, Resource... resources) {
+    return new HostPhase(
+        hostPhase.index(), hostPhase.phase(), hostPhase.host(), List.of(resources));
   }
 
   /** What applying a phase does to its service. */

@@ -5,10 +5,12 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +80,11 @@ final class RollingRestart {
     if (!gates.isEmpty()) {
       gateChecker.accept(gates);
     }
+  }
+
+  /** Returns the check between the stop and the start of a member. Call it before its turn. */
+  Optional<StopCheck> stopCheck(String host) {
+    return rollingRestartPolicy.stopCheck(host, nodeQueries);
   }
 
   /** Records that the member has started, or that it needed neither start nor restart. */

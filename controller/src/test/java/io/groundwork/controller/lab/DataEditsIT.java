@@ -55,7 +55,9 @@ class DataEditsIT {
         .as("the former directory has an outdated copy")
         .contains("data-gone: kafka.log_dirs no longer has /data/2");
 
-    edits.carryOut(inventory.set(LOG_DIRS, "[/data/2]"));
+    inventory.set(LOG_DIRS, "[/data/2]");
+    aPartitionThatAppearsDuringTheStopKeepsItsDirectory();
+    edits.carryOut(inventory);
     assertThat(edits.refusal(inventory.set(LOG_DIRS, "[/data/2, /var/lib/kafka]")))
         .contains("log-dirs: /data/2 and /var/lib/kafka hold the same partitions");
 
@@ -72,5 +74,16 @@ class DataEditsIT {
 
     edits.carryOut(inventory.set("/hosts/node2/kafka-controller/data_dir", "/data/metadata"));
     SettingEdits.assertMessages(bootstrap, LabState.TOPIC, kept);
+  }
+
+  /** A file stands for the partition, because no client can hit that moment. Kafka ignores it. */
+  private void aPartitionThatAppearsDuringTheStopKeepsItsDirectory() {
+    lab.asRoot(
+        "node2",
+        "systemd-run sh -c 'until systemctl is-active kafka | grep -q deactivating; do sleep 0.1; done; touch /var/lib/kafka/late-0'");
+    assertThat(Groundwork.install(inventory).expectExit(3).out())
+        .contains("Kafka has just created late-0 there", "has started again with its former files");
+    SettingEdits.assertMessages(bootstrap, "alone", 400);
+    lab.asRoot("node2", "rm /var/lib/kafka/late-0");
   }
 }

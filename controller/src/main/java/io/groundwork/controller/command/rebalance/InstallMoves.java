@@ -21,7 +21,6 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,6 @@ public final class InstallMoves {
 
   /** Null if there is no cluster, or if it did not answer. */
   private final @Nullable PendingMoves planned;
-
-  private final List<Broker> emptied = new ArrayList<>();
 
   /** Reads which moves a plan needs. Changes nothing. */
   public InstallMoves(RunContext context, ClusterPlan plan, long bytesPerSecond) {
@@ -189,7 +186,6 @@ public final class InstallMoves {
     }
     for (DroppedDirectories each : pending.dropped(Way.MOVE)) {
       mover(pending).move(each.moves());
-      emptied.add(each.broker());
     }
     ClusterPlan rest =
         new Planner(context).plan(new LiveCheckRunner(context).installPhases(present), present);
@@ -233,10 +229,6 @@ public final class InstallMoves {
       new KafkaStages(context).applyAroundTopics(plan, gateRunner, this::afterRestarts);
     } else {
       new PhaseScheduler(context, gateRunner).apply(plan);
-    }
-    for (Broker broker : emptied) {
-      PartitionMoveSteps steps = PartitionMoveSteps.of(plan.planContext()).orElseThrow();
-      require(LateReplicas.find(broker, steps, context.sessionPool()));
     }
   }
 

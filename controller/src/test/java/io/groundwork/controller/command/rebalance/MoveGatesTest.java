@@ -16,7 +16,6 @@ import io.groundwork.controller.component.kafka.partitions.ReplicasPlaced;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable.Arrival;
 import io.groundwork.controller.fixture.FakeQueries;
-import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.time.Duration;
@@ -111,16 +110,5 @@ class MoveGatesTest {
     partition.directories.put(1, "/data/2");
     assertThat(placed.run(queries)).isInstanceOf(Verdict.Pass.class);
     assertThat(requested).containsExactly(place);
-  }
-
-  @Test
-  void anOnlyReplicaThatCameAfterTheDirectoryWasEmptiedIsNamed() {
-    cluster.set("/hosts/node2/kafka/log_dirs", "[/data/1]");
-    kafka.partition("copied", 1, "1/data/2", "0/data/1");
-    kafka.partition("late", 1, "1/data/2");
-    assertThat(
-            FindingText.problems(LateReplicas.find(steps().brokers().withId(1), steps(), queries)))
-        .containsExactly(
-            "E node2 data-gone: /data/2 holds late-0, created just before the broker stopped");
   }
 }

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -94,6 +96,11 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
     List<Gate> gates = new ArrayList<>(data(host, true));
     gates.add(new BrokersCanStop(brokers, Set.of(brokers.brokerOn(host).id())));
     return gates;
+  }
+
+  @Override
+  public Optional<StopCheck> stopCheck(String host, NodeQueries nodeQueries) {
+    return LateReplicas.begin(brokers, brokers.brokerOn(host), nodeQueries);
   }
 
   @Override

@@ -132,7 +132,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
       }
       names.addAll(data.names());
     }
-    names.removeIf(name -> name.equals(METADATA) || !PARTITION.matcher(name).matches());
+    names.removeIf(name -> !isPartition(name));
     return names;
   }
 
@@ -225,6 +225,11 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
         "a broker does not start if it finds a partition in two directories",
         action,
         false);
+  }
+
+  /** Checks whether an entry of a log directory is named like a partition of a topic. */
+  public static boolean isPartition(String name) {
+    return !name.equals(METADATA) && PARTITION.matcher(name).matches();
   }
 
   /** Returns the first names, and the number of all if there are more. */

@@ -8,6 +8,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.fixture.FindingText;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +75,37 @@ class LogDirectoryEditTest {
     partition("second", List.of(1, 0), List.of(1, 0));
     assertThat(restarting()).isEmpty();
     assertThat(stopGate()).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void anOnlyReplicaThatIsCreatedUntilTheBrokerHasStoppedIsFound() {
+    cluster.set(LOG_DIRS, "[/data/1]");
+    StopCheck check = stopCheck().orElseThrow();
+    clusterAnswers = false;
+    directories.merge("/data/2", "\n.kafka_cleanshutdown\ngone-0.0123-delete", String::concat);
+    assertThat(check.refusal(nodeQueries)).isEmpty();
+
+    directories.merge("/data/2", "\ncopied-0\nlate-0", String::concat);
+    assertThat(check.refusal(nodeQueries).orElseThrow().seen()).contains("copied-0, late-0");
+
+    clusterAnswers = true;
+    partition("copied", List.of(1, 0), List.of(0));
+    partition("late", List.of(1), List.of(1));
+    assertThat(FindingText.problems(check.refusal(nodeQueries).stream().toList()))
+        .containsExactly(
+            "E node2 data-gone: kafka.log_dirs no longer has /data/2, but Kafka has just created late-0 there");
+  }
+
+  @Test
+  void aBrokerSimplyRestartsUnlessItLeavesADirectoryThatWorks() {
+    assertThat(stopCheck()).isEmpty();
+    cluster.set(LOG_DIRS, "[/data/1]");
+    directories.remove("/data/2");
+    assertThat(stopCheck()).isEmpty();
+  }
+
+  private Optional<StopCheck> stopCheck() {
+    return cluster.rollingRestartPolicy("kafka").stopCheck("node2", nodeQueries);
   }
 
   @Test
