@@ -108,7 +108,7 @@ final class AgentClassDataTraining {
 
     static List<Resource> resources() throws ReflectiveOperationException {
       List<Resource> samples = new ArrayList<>();
-      for (Class<?> kind : Resource.class.getPermittedSubclasses()) {
+      for (Class<?> kind : Resource.types()) {
         samples.add((Resource) sample(kind));
       }
       return samples;

@@ -28,7 +28,7 @@ public record KafkaAccounts(
     Map<String, String> passwords,
     List<String> rights,
     boolean removesOthers)
-    implements Resource {
+    implements KafkaResource {
   private static final String GRANTED = "granted";
   private static final int READ_MILLIS = 30_000;
   private static final int CHANGE_MILLIS = 60_000;
@@ -42,31 +42,19 @@ public record KafkaAccounts(
     return "users and rights";
   }
 
-  /** Returns false: they disappear with the data of the cluster. */
-  @Override
-  public boolean isLeft(RevertContext context) {
-    return false;
-  }
-
-  @Override
-  public boolean needsProbe() {
-    return true;
-  }
-
   @Override
   public Drift observe(NodeView node) throws IOException {
     UnitState broker = node.unit(unit);
     Map<String, String> wanted = wanted();
     Drift.Collector drift = new Drift.Collector();
     if (broker.mainPid() == 0) {
-      String unknown = broker.load().equals("loaded") ? "unknown until the broker runs" : "";
+      String unknown = KafkaResource.unknown(broker);
       wanted.forEach((what, state) -> drift.compare(what, unknown, state));
       return drift.drift();
     }
     Answer answer = node.ask(new KafkaQuery.Accounts(brokers, logins, passwords, READ_MILLIS));
     if (!(answer instanceof Answer.Tree)) {
-      wanted.forEach(
-          (what, state) -> drift.compare(what, "unknown, the cluster did not answer", state));
+      wanted.forEach((what, state) -> drift.compare(what, UNANSWERED, state));
       return drift.drift();
     }
     Map<String, String> present = ((Answer.Tree) answer).data();

@@ -38,7 +38,7 @@ public record KafkaCertificate(
     List<String> listeners,
     String key,
     String trusted)
-    implements Resource {
+    implements KafkaResource {
   private static final int MILLIS = 5000;
   private static final int RELOAD_MILLIS = 20_000;
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -57,17 +57,6 @@ public record KafkaCertificate(
   @Override
   public String id() {
     return "certificate of port " + port;
-  }
-
-  /** Returns false: it is gone when the process stops. */
-  @Override
-  public boolean isLeft(RevertContext context) {
-    return false;
-  }
-
-  @Override
-  public boolean needsProbe() {
-    return true;
   }
 
   @Override

@@ -28,7 +28,7 @@ public record KafkaClusterSettings(
     Map<String, String> defaults,
     Map<String, String> initial,
     String consequence)
-    implements Resource {
+    implements KafkaResource {
   /** The feature that older software must know in order to run in the cluster. */
   private static final String METADATA = "metadata.version";
 
@@ -43,17 +43,6 @@ public record KafkaClusterSettings(
     return "cluster settings";
   }
 
-  /** Returns false: the settings disappear with the data of the cluster. */
-  @Override
-  public boolean isLeft(RevertContext context) {
-    return false;
-  }
-
-  @Override
-  public boolean needsProbe() {
-    return true;
-  }
-
   @Override
   public Drift observe(NodeView node) throws IOException {
     Map<String, String> present = new TreeMap<>();
@@ -66,10 +55,10 @@ public record KafkaClusterSettings(
         features.keySet().forEach(name -> present.put(name, OFF));
         present.putAll(((Answer.Tree) answer).data());
       } else {
-        unknown = "unknown, the cluster did not answer";
+        unknown = UNANSWERED;
       }
-    } else if (broker.load().equals("loaded")) {
-      unknown = "unknown until the broker runs";
+    } else {
+      unknown = KafkaResource.unknown(broker);
     }
     Drift.Collector drift = new Drift.Collector();
     for (Map.Entry<String, String> wanted : wanted().entrySet()) {

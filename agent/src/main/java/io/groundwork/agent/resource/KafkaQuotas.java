@@ -18,7 +18,8 @@ import java.util.Objects;
  * @param unit the unit of the broker on this node; while it does not run, nothing can be asked
  * @param brokers host:port of the brokers, separated by commas
  */
-public record KafkaQuotas(String unit, String brokers, List<Quota> quotas) implements Resource {
+public record KafkaQuotas(String unit, String brokers, List<Quota> quotas)
+    implements KafkaResource {
   private static final String NONE = "none";
   private static final int READ_MILLIS = 15_000;
   private static final int CHANGE_MILLIS = 60_000;
@@ -28,28 +29,17 @@ public record KafkaQuotas(String unit, String brokers, List<Quota> quotas) imple
     return "quotas";
   }
 
-  /** Returns false: they disappear with the data of the cluster. */
-  @Override
-  public boolean isLeft(RevertContext context) {
-    return false;
-  }
-
-  @Override
-  public boolean needsProbe() {
-    return true;
-  }
-
   @Override
   public Drift observe(NodeView node) throws IOException {
     UnitState broker = node.unit(unit);
     Map<String, String> present = new HashMap<>();
     String missing = NONE;
     if (broker.mainPid() == 0) {
-      missing = broker.load().equals("loaded") ? "unknown until the broker runs" : "";
+      missing = KafkaResource.unknown(broker);
     } else if (node.ask(new QuotaQuery.Read(brokers, READ_MILLIS)) instanceof Answer.Quotas read) {
       read.quotas().forEach(quota -> present.put(name(quota), value(quota)));
     } else {
-      missing = "unknown, the cluster did not answer";
+      missing = UNANSWERED;
     }
     Drift.Collector drift = new Drift.Collector();
     for (Quota quota : quotas) {

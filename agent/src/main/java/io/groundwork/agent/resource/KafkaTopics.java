@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics at most {@link TopicReader#BATCH}
  */
 public record KafkaTopics(String unit, String brokers, Part part, List<WantedTopic> topics)
-    implements Resource {
+    implements KafkaResource {
   private static final int CHANGE_MILLIS = 120_000;
   private static final int MILLIS_PER_TOPIC = 500;
   private static final int SHOWN = 5;
@@ -58,17 +58,6 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
     return part == Part.ALL ? "topics" : "topic settings";
   }
 
-  /** Returns false: they disappear with the data of the cluster. */
-  @Override
-  public boolean isLeft(RevertContext context) {
-    return false;
-  }
-
-  @Override
-  public boolean needsProbe() {
-    return true;
-  }
-
   @Override
   public Drift observe(NodeView node) throws IOException {
     return observe(node, new Planned());
@@ -78,14 +67,14 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
   public Drift observe(NodeView node, Planned planned) throws IOException {
     UnitState broker = node.unit(unit);
     if (broker.mainPid() == 0) {
-      return unread(broker.load().equals("loaded") ? "unknown until the broker runs" : "");
+      return unread(KafkaResource.unknown(broker));
     }
     TopicAnswer.Topics earlier = planned.byFirstName.get(topics.get(0).name());
     TopicAnswer.Topics present;
     try {
       present = earlier == null ? reader(node).describe(names()) : earlier;
     } catch (IOException e) {
-      return unread("unknown, the cluster did not answer");
+      return unread(UNANSWERED);
     }
     planned.byFirstName.put(topics.get(0).name(), present);
     List<Difference> differences = new ArrayList<>();

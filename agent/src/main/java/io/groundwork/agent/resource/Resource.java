@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.Service.ServiceStopped;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One thing that a node should have. {@link #observe} computes the drift and cannot write. {@link
@@ -47,13 +48,9 @@ public sealed interface Resource
         User.Reverted,
         ConditionalCommand,
         ConditionalCommand.Reverted,
-        KafkaAccounts,
-        KafkaCertificate,
-        KafkaClusterSettings,
         KafkaControllerRetired,
-        KafkaQuotas,
+        KafkaResource,
         KafkaStorage,
-        KafkaTopics,
         KafkaVoter,
         ClusterDns,
         ContainerImages,
@@ -79,6 +76,14 @@ public sealed interface Resource
         Sysctl,
         Unit,
         User {
+
+  /** Returns the records that are resources. */
+  static List<Class<?>> types() {
+    return Stream.of(Resource.class, KafkaResource.class)
+        .<Class<?>>flatMap(each -> Stream.of(each.getPermittedSubclasses()))
+        .filter(Class::isRecord)
+        .toList();
+  }
 
   /** Returns type and name for people, for example {@code file /etc/kafka/server.properties}. */
   String id();

@@ -32,7 +32,7 @@ class GoldenCasesTest {
 
   @TestFactory
   Stream<DynamicTest> cases() {
-    return Arrays.stream(Resource.class.getPermittedSubclasses())
+    return Resource.types().stream()
         .filter(kind -> kind != Archive.class && kind != ProgramFile.class)
         .flatMap(kind -> cases(name(kind)));
   }
@@ -83,10 +83,7 @@ class GoldenCasesTest {
   private static Resource resource(String line) {
     String[] words = line.split(" ", 2);
     Class<?> kind =
-        Arrays.stream(Resource.class.getPermittedSubclasses())
-            .filter(c -> name(c).equals(words[0]))
-            .findFirst()
-            .orElseThrow();
+        Resource.types().stream().filter(c -> name(c).equals(words[0])).findFirst().orElseThrow();
     Map<String, String> values = new LinkedHashMap<>();
     for (String pair : words[1].split(" (?=[a-z][a-zA-Z]*=)", -1)) {
       int equals = pair.indexOf('=');

@@ -197,7 +197,7 @@ class ResourceRulesTest {
   @Test
   void everyResourceTypeIsTested() {
     Set<Class<?>> held = resources().stream().map(Object::getClass).collect(Collectors.toSet());
-    assertThat(held).containsExactlyInAnyOrder(Resource.class.getPermittedSubclasses());
+    assertThat(held).containsExactlyInAnyOrderElementsOf(Resource.types());
   }
 
   @Test
