@@ -122,7 +122,8 @@ final class TopicStates {
         replicas.removeAll(move.removingReplicas());
       }
       int leader = each.leader() == null ? -1 : each.leader().id();
-      partitions.add(new TopicState.Partition(leader, replicas, ids(each.isr())));
+      List<Integer> adding = move == null ? List.of() : move.addingReplicas();
+      partitions.add(new TopicState.Partition(leader, replicas, ids(each.isr()), adding));
     }
     return partitions;
   }

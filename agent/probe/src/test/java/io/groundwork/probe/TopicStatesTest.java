@@ -53,7 +53,7 @@ class TopicStatesTest {
         .containsEntry(
             "orders",
             new TopicState(
-                List.of(new TopicState.Partition(-1, ALL, ALL)),
+                List.of(new TopicState.Partition(-1, ALL, ALL, List.of())),
                 Map.of("flush.ms", "9"),
                 Map.of("retention.bytes", "7", "retention.ms", "8"),
                 List.of("retention.ms")));

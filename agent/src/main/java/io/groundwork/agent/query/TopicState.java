@@ -41,8 +41,10 @@ public record TopicState(
    *
    * @param leader id of its leader; -1 if there is none
    * @param replicas ids of its brokers; during a move, those that it will have afterwards
+   * @param adding those of them that a move is still adding
    */
-  public record Partition(int leader, List<Integer> replicas, List<Integer> inSync) {}
+  public record Partition(
+      int leader, List<Integer> replicas, List<Integer> inSync, List<Integer> adding) {}
 
   /** Returns the value that is in force; null if it is neither the topic's own nor reported. */
   public @Nullable String setting(String name) {
@@ -58,6 +60,11 @@ public record TopicState(
   /** Returns the smallest number of replicas of any partition. */
   public int replicas() {
     return partitions.stream().mapToInt(each -> each.replicas().size()).min().orElse(0);
+  }
+
+  /** Checks whether a running move adds replicas to a partition. */
+  public boolean isGrowing() {
+    return partitions.stream().anyMatch(each -> !each.adding().isEmpty());
   }
 
   /** Returns the smallest number of replicas in sync of any partition. */

@@ -82,7 +82,10 @@ public final class TopicReview {
     boolean rises =
         change.settings().containsKey(TopicState.MIN_IN_SYNC) && minimum > state.minInSync();
     Integer replicas = topic.replicas();
-    boolean getsReplicas = moment == Moment.PLAN && replicas != null && replicas > state.replicas();
+    boolean getsReplicas =
+        moment == Moment.PLAN
+            && replicas != null
+            && (replicas > state.replicas() || state.isGrowing());
     if (rises && !getsReplicas && state.inSync() < minimum) {
       risks.add(new TopicRisk.TooFewInSync(topic.name(), state.inSync(), minimum));
     }

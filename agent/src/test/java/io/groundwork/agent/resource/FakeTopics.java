@@ -30,7 +30,7 @@ final class FakeTopics {
 
   void put(String name, int partitions, Map<String, String> own) {
     List<TopicState.Partition> all =
-        Collections.nCopies(partitions, new TopicState.Partition(0, BROKERS, BROKERS));
+        Collections.nCopies(partitions, new TopicState.Partition(0, BROKERS, BROKERS, List.of()));
     topics.put(name, new TopicState(all, own, DEFAULTS, List.of()));
   }
 

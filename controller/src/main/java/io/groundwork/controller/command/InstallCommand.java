@@ -228,9 +228,7 @@ public final class InstallCommand extends HostCommand {
     }
     if (plan.hasDrift()) {
       RestartRisks.requireData(context, moves.membersWithoutData(plan));
-      if (!new LiveCheckRunner(context).checkChanges(plan)) {
-        throw new RunAbortedException("a change is refused");
-      }
+      new LiveCheckRunner(context).requireChanges(plan);
       new OmittedComponents(context, plan).requireInstalled();
       new LiveCheckRunner(context).requireStart(plan);
       inspect(context, preflight, planContext);

@@ -1,6 +1,9 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.Link;
+import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -66,6 +69,20 @@ public record ClusterPlan(
         .filter(item -> item.hasDrift() && item.hostPhase().phase().component().equals(component))
         .forEach(item -> drifted.put(item.resource(), item.observation().drift()));
     return drifted;
+  }
+
+  /**
+   * Checks whether the plan brings programs to a host, so that its present files prove nothing. A
+   * tree that is unpacked again from the same archive is still checked for what it loses.
+   */
+  boolean bringsPrograms(String host, List<String> deleted) {
+    return items(host).stream()
+        .filter(Item::hasDrift)
+        .anyMatch(
+            item ->
+                item.resource() instanceof Archive
+                    ? deleted.isEmpty() || !item.observation().drift().has("tree")
+                    : item.resource() instanceof ProgramFile || item.resource() instanceof Link);
   }
 
   /** Returns the resources of a host; empty if it has none. */

@@ -1,9 +1,6 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Drift;
-import io.groundwork.agent.resource.Link;
-import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -68,6 +65,13 @@ public final class LiveCheckRunner {
     return RestartRisks.report(context, await(checks));
   }
 
+  /** Does the same before a change, and aborts the run if one is refused. */
+  public void requireChanges(ClusterPlan plan) {
+    if (!checkChanges(plan)) {
+      throw new RunAbortedException("a change is refused");
+    }
+  }
+
   /** Reports the packages, modules and images that hosts cannot get; true if there are none. */
   public boolean checkSources(PlanContext planContext) {
     NodeQueries nodes = context.sessionPool();
@@ -99,7 +103,7 @@ public final class LiveCheckRunner {
         if (isAffected
             && isInScope(host.name())
             && own != LiveChecks.NONE
-            && !getsOtherPrograms(plan, host.name(), deleted)) {
+            && !plan.bringsPrograms(host.name(), deleted)) {
           checks.add(
               start(findings -> own.checkStart(host, deleted, context.sessionPool(), findings)));
         }
@@ -109,20 +113,6 @@ public final class LiveCheckRunner {
     findings.forEach(this::report);
     DeletedFiles.findings(plan).forEach(this::report);
     return findings.stream().noneMatch(finding -> finding.level() == Level.ERROR);
-  }
-
-  /**
-   * Checks whether a plan brings programs to a host, so that its present files prove nothing. A
-   * tree that is unpacked again from the same archive is still checked for what it loses.
-   */
-  private static boolean getsOtherPrograms(ClusterPlan plan, String host, List<String> deleted) {
-    return plan.items(host).stream()
-        .filter(ClusterPlan.Item::hasDrift)
-        .anyMatch(
-            item ->
-                item.resource() instanceof Archive
-                    ? deleted.isEmpty() || !item.observation().drift().has("tree")
-                    : item.resource() instanceof ProgramFile || item.resource() instanceof Link);
   }
 
   /**

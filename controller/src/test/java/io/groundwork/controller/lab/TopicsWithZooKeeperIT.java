@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnLab(LabState.BARE)
 class TopicsWithZooKeeperIT {
   private static final String ORDERS = "/components/kafka/topics/orders";
+  private static final String EVENTS = "/components/kafka/topics/events";
   private static final String USERS = "/components/security/users";
 
   private final Lab lab;
@@ -35,6 +36,7 @@ class TopicsWithZooKeeperIT {
             .set(
                 USERS + "/shop@eu",
                 "{topics: {orders: [write]}, quota: {write: 20MB/s, read: 50MB/s}}")
+            .set(EVENTS, "{replicas: 1, min_in_sync: 1}")
             .set(ORDERS, "{partitions: 2, replicas: 3, min_in_sync: 2, retention: forever}");
     Groundwork.install(inventory).expectExit(0);
     Path files = folder.resolve("ops");
@@ -45,15 +47,17 @@ class TopicsWithZooKeeperIT {
       assertThat(clients.quotas())
           .containsEntry("shop@eu", Map.of("producer_byte_rate", 2e7, "consumer_byte_rate", 5e7));
       clients.write("orders", 50, Duration.ofDays(2));
+      clients.write("events", 50, Duration.ZERO);
       clients.commit("billing", "orders", 10);
-
       inventory
+          .set(EVENTS, "{replicas: 3, min_in_sync: 2}")
           .set(ORDERS + "/retention", "1d")
           .set(ORDERS + "/partitions", "3")
           .set(USERS + "/shop@eu/quota/read", "none");
       assertThat(Groundwork.install(inventory).expectExit(3).out())
           .contains("orders would lose about 50 messages", "not yet read by billing (40)");
-      Groundwork.install(inventory.set(ORDERS + "/accept", "[retention/1d]")).expectExit(0);
+      new SettingEdits(lab).carryOut(inventory.set(ORDERS + "/accept", "[retention/1d]"));
+      assertThat(clients.setting("events", "min.insync.replicas")).isEqualTo("2");
       assertThat(clients.setting("orders", "retention.ms")).isEqualTo("86400000");
       assertThat(clients.quotas()).containsEntry("shop@eu", Map.of("producer_byte_rate", 2e7));
 

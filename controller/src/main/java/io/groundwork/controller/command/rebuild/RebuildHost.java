@@ -12,11 +12,13 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.GateTimeout;
 import io.groundwork.controller.engine.GatherConditions;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
@@ -82,6 +84,7 @@ final class RebuildHost {
       new KeyRetirement(context).lockOut(planContext);
       return;
     }
+    new LiveCheckRunner(context).requireChanges(plan);
     // A member that an earlier rebuild has started has already joined its cluster again.
     List<MemberRecovery> away =
         recoveries.stream().filter(r -> !serves(plan, r.component())).toList();
@@ -129,7 +132,7 @@ final class RebuildHost {
             Set.of(host.name()),
             context.scope().selectedComponents());
     List<Phase> phases = new ArrayList<>();
-    for (Phase phase : phaseList.phases()) {
+    for (Phase phase : TopicPhases.leaveTopics(phaseList.phases())) {
       phases.add(
           new Phase(
               phase.component(),

@@ -4,7 +4,9 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
@@ -12,6 +14,7 @@ import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +45,21 @@ final class RemainingHostSteps {
     plan(all()).report(context, true);
   }
 
-  /** Checks that the inventory accepts all restarts that would interrupt clients. */
-  void requireRestartsAccepted() {
-    RestartRisks.requireAccepted(context, plan(all()));
+  /**
+   * Reports what the changes of the remaining hosts cost, and checks that the inventory accepts it.
+   */
+  void requireChangesAccepted() {
+    ClusterPlan plan = plan(all());
+    new LiveCheckRunner(context).requireChanges(plan);
+    RestartRisks.requireAccepted(context, plan);
+    List<Phase> topics =
+        PhaseList.of(context, planContext).phases().stream()
+            .filter(TopicPhases::changesTopics)
+            .toList();
+    if (plan(new PhaseList(topics)).hasDrift()) {
+      String text = "topics differ from the inventory; remove leaves them to the next install";
+      context.runInputs().events().add(new Event.Note(null, HostRemoval.KAFKA, text));
+    }
   }
 
   /**
@@ -100,12 +115,14 @@ final class RemainingHostSteps {
 
   private PhaseList phases(Set<String> only) {
     RunInputs runInputs = context.runInputs();
-    return PhaseList.of(
-        runInputs.playbook(),
-        runInputs.components(),
-        planContext,
-        context.scope().changeableHosts(),
-        only);
+    PhaseList install =
+        PhaseList.of(
+            runInputs.playbook(),
+            runInputs.components(),
+            planContext,
+            context.scope().changeableHosts(),
+            only);
+    return new PhaseList(TopicPhases.leaveTopics(install.phases()));
   }
 
   /**

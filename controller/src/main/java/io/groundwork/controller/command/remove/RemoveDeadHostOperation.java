@@ -71,7 +71,7 @@ public final class RemoveDeadHostOperation implements Operation {
         new HostGoneCheck(others, host, rest, recoveries(context, rest, host));
     hostGoneCheck.requireGone("Nothing was changed.");
     RemainingHostSteps remainingHosts = new RemainingHostSteps(others, rest, removeOptions.host());
-    remainingHosts.requireRestartsAccepted();
+    remainingHosts.requireChangesAccepted();
     PartitionRebalance partitionRebalance = drain(others, rest, host);
     HostKeyRetirement keys = HostKeyRetirement.ofRemoved(others, rest, rest, host);
     if (removeOptions.dryRun()) {

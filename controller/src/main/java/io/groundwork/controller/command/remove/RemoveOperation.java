@@ -105,7 +105,7 @@ public final class RemoveOperation implements Operation {
       leaveClusters.requireAllServing(
           memberRemoval, hostRemoval.runs(planContext, MemberRemoval.UNIT));
     }
-    remainingHosts.requireRestartsAccepted();
+    remainingHosts.requireChangesAccepted();
     PartitionRebalance partitionRebalance = drain(context, planContext, rest, hostRemoval);
     HostKeyRetirement keys =
         HostKeyRetirement.ofRemoved(others, planContext, rest, hostRemoval.host());

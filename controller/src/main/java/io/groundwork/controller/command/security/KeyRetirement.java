@@ -3,6 +3,7 @@ package io.groundwork.controller.command.security;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.security.ClusterKeys;
 import io.groundwork.controller.component.security.ClusterKeys.Reason;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -143,7 +144,7 @@ public final class KeyRetirement {
         : "locking old keys out takes two rolling restarts; in the first, every host gets a new key";
   }
 
-  /** Plans the components that have keys. */
+  /** Plans the components that have keys, without their topics. */
   private ClusterPlan plan(ClusterKeys keys, PlanContext planContext) {
     RunInputs inputs = context.runInputs();
     PhaseList phases =
@@ -153,7 +154,8 @@ public final class KeyRetirement {
             planContext,
             Set.copyOf(keys.members()),
             keys.services());
-    return new Planner(context).plan(phases, planContext);
+    return new Planner(context)
+        .plan(new PhaseList(TopicPhases.leaveTopics(phases.phases())), planContext);
   }
 
   private PlanContext refresh(PlanContext planContext) {

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
@@ -56,10 +57,10 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     if (brokers != null && component.equals(Broker.NAME)) {
       TopicChecks topics = new TopicChecks(planContext, brokers, drifted);
       topics.check(nodeQueries, findings);
-      // A transition may restart brokers before topics get their own settings.
       boolean isDirect = KafkaTransitions.steps(planContext).isEmpty();
-      Retention.countDeletions(
-          brokers, isDirect ? topics.changing() : Map.of(), nodeQueries, findings);
+      for (PolicyChange defaults : Retention.stricterDefaults(brokers)) {
+        topics.checkDefaults(defaults, isDirect, nodeQueries, findings);
+      }
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
     }
   }

@@ -167,7 +167,10 @@ final class FakeReplicas implements FakeQueries {
     return new TopicState(
         partitions.values().stream()
             .filter(each -> each.topic.equals(name))
-            .map(each -> new TopicState.Partition(0, each.brokers(), each.layout().inSync()))
+            .map(
+                each ->
+                    new TopicState.Partition(
+                        0, each.brokers(), each.layout().inSync(), each.adding))
             .toList(),
         Map.of(),
         Map.of(TopicState.MIN_IN_SYNC, minimums.getOrDefault(name, 2).toString()),

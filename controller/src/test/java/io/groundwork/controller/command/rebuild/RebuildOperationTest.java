@@ -5,20 +5,26 @@ import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report.HostStates;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -183,6 +189,36 @@ class RebuildOperationTest {
     scenario.exit = new io.groundwork.controller.report.ExitCodes(3);
     run(NEW);
     assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void topicsAreLeftToInstall() {
+    scenario.host("c", "keeper", "kafka");
+    markReinstalled("c");
+    File topics = file("/topics");
+    scenario.phase(scenario.component("kafka", "kafka"), TopicPhases.AFTER_RESTARTS, topics);
+    scenario.nodes.get("c").differs(topics, "retention");
+    run(NEW);
+
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.journal.of("apply"))
+        .containsExactly("c apply file /etc/keeper", "c apply service keeper.service");
+  }
+
+  @Test
+  void aChangeThatInstallWouldRefuseIsRefused() {
+    scenario.components.get("keeper").liveChecks =
+        new LiveChecks() {
+          @Override
+          public void checkChanges(
+              Map<Resource, Drift> drifted, NodeQueries queries, Findings findings) {
+            findings.add(RollingRestartPolicy.missingData("c", "keeps less", "lost", "restore it"));
+          }
+        };
+    run(NEW);
+
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.journal.of("apply")).isEmpty();
   }
 
   @Test

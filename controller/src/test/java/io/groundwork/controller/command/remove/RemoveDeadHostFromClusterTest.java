@@ -7,13 +7,17 @@ import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.FakeZnodes;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.Report.HostStates;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +38,7 @@ class RemoveDeadHostFromClusterTest {
   private static final String CFG = "/etc/zookeeper/zoo.cfg#server.";
   private static final String STARTED = "/var/lib/groundwork/started/zookeeper.service" + CFG;
   private final FakeZnodes znodes = new FakeZnodes();
+  private final FakeTopicCluster topics = new FakeTopicCluster();
   private final Map<String, PartitionLayout> partitions = new TreeMap<>();
   private final List<PartitionMove> moved = Collections.synchronizedList(new ArrayList<>());
   private PlanContextBuilder cluster = PlanContextBuilder.nodes(0);
@@ -56,6 +61,45 @@ class RemoveDeadHostFromClusterTest {
     assertThat(hostStates.complete()).containsExactly("node1", "node2", "node3", "node4");
     assertThat(scenario.journal.of("node5")).isEmpty();
     assertThat(notes()).anyMatch(note -> note.contains("must not start in this network"));
+  }
+
+  @Test
+  void topicsThatDifferAreLeftToInstall() {
+    createCluster(5);
+    partition("t", List.of(5, 1, 2), List.of(1, 2));
+    topics.topic("t");
+    cluster.set("/components/kafka/topics", "{t: {partitions: 4, retention: 1h}}");
+    for (String resource : List.of("topics", "topic settings")) {
+      scenario.nodes.get("node1").drift.put(resource, Drift.of("t retention", "7d", "1h"));
+    }
+    HostStates unused = remove(false);
+
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.journal.of("apply topic")).isEmpty();
+    assertThat(notes()).anyMatch(note -> note.startsWith("topics differ from the inventory"));
+  }
+
+  @Test
+  void aLowerDefaultIsRefusedBeforeAListedTopicHasItsOwnRetention() {
+    createCluster(5);
+    partition("t", List.of(5, 1, 2), List.of(1, 2));
+    topics.topic("t").write(10, Duration.ofDays(2));
+    cluster
+        .set("/components/kafka/topics", "{t: {retention: 7d}}")
+        .set("/components/kafka/properties", "{log.retention.hours: 24}");
+    String file = "/etc/kafka/server.properties";
+    cluster
+        .facts("node1")
+        .file(
+            "/var/lib/groundwork/started/kafka.service" + file + "#log.dirs",
+            "log.dirs=/var/lib/kafka");
+    scenario.nodes.get("node1").drift.put("file " + file, Drift.of("content", "a", "b"));
+
+    assertRefused();
+    assertThat(scenario.events(Event.Finding.class))
+        .map(Event.Finding::seen)
+        .anyMatch(seen -> seen.endsWith("that kafka.topics keeps in t"))
+        .anyMatch(seen -> seen.contains("would delete about 10 messages"));
   }
 
   @Test
@@ -166,7 +210,7 @@ class RemoveDeadHostFromClusterTest {
             + scenario.events(Event.GateChecked.class).stream()
                 .map(String::valueOf)
                 .collect(Collectors.joining("\n"));
-    assertThat(reported).contains(words);
+    List.of(words).forEach(word -> assertThat(reported).contains(word));
   }
 
   private List<String> failures() {
@@ -227,6 +271,9 @@ class RemoveDeadHostFromClusterTest {
     Answer kept = znodes.answer(query);
     if (kept != null) {
       return kept;
+    }
+    if (query instanceof TopicQuery) {
+      return topics.answer("node1", query);
     }
     if (query instanceof NodeQuery.Connect to) {
       return to.host().equals(deadAddress) && !deadAddress.isEmpty()

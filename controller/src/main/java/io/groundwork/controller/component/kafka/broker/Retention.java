@@ -1,16 +1,10 @@
 package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.topics.RetentionPolicy;
-import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.TopicReader.PolicyChange;
-import io.groundwork.agent.topics.WantedTopic;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.topics.ClusterTopics;
-import io.groundwork.controller.component.kafka.topics.DefaultRetention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +22,9 @@ public final class Retention {
 
   private Retention() {}
 
-  /**
-   * Warns of the messages that the new defaults would delete.
-   *
-   * @param changing the topics whose own settings the same run changes first, by name
-   */
-  public static void countDeletions(
-      Brokers brokers,
-      Map<String, WantedTopic> changing,
-      NodeQueries nodeQueries,
-      Findings findings) {
-    if (!ClusterTopics.canBeRead(brokers)) {
-      return;
-    }
-    TopicReader reader = ClusterTopics.reader(brokers, nodeQueries);
-    brokers.reachable().stream()
+  /** Returns the different ways in which the brokers' defaults become stricter. */
+  public static List<PolicyChange> stricterDefaults(Brokers brokers) {
+    return brokers.reachable().stream()
         .filter(broker -> !broker.process().directories().isEmpty())
         .map(
             broker ->
@@ -50,9 +32,7 @@ public final class Retention {
                     of(broker.process().properties().values()), of(broker.settings().properties())))
         .filter(change -> !change.wanted().stricterThan(change.former()).isEmpty())
         .distinct()
-        .forEach(
-            change ->
-                new DefaultRetention(change, changing).warning(reader).ifPresent(findings::add));
+        .toList();
   }
 
   /** Warns if the inventory keeps less than the broker was started with. */

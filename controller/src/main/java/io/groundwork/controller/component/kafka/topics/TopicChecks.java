@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
+import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.agent.topics.TopicReview;
 import io.groundwork.agent.topics.TopicRisk;
 import io.groundwork.agent.topics.WantedTopic;
@@ -22,7 +23,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Reports what the planned changes of topics cost, and refuses those that must not be made. Only
@@ -32,6 +35,7 @@ public final class TopicChecks {
   private final PlanContext planContext;
   private final Brokers brokers;
   private final Map<String, WantedTopic> changing = new TreeMap<>();
+  private final Set<String> changedFirst = new TreeSet<>();
 
   /**
    * @param drifted the resources that the plan changes
@@ -42,14 +46,33 @@ public final class TopicChecks {
     drifted.forEach(
         (resource, drift) -> {
           if (resource instanceof KafkaTopics topics) {
-            topics.topicsWith(drift).forEach(topic -> changing.put(topic.name(), topic));
+            for (WantedTopic topic : topics.topicsWith(drift)) {
+              changing.put(topic.name(), topic);
+              if (topics.part() == KafkaTopics.Part.BEFORE_RESTARTS) {
+                changedFirst.add(topic.name());
+              }
+            }
           }
         });
   }
 
-  /** Returns the topics that the plan creates or changes, by name. */
-  public Map<String, WantedTopic> changing() {
-    return changing;
+  /**
+   * Adds the findings about a stricter default of the brokers.
+   *
+   * @param isDirect false if a transition may restart brokers before topics get their settings
+   */
+  public void checkDefaults(
+      PolicyChange defaults, boolean isDirect, NodeQueries nodeQueries, Findings findings) {
+    Map<String, WantedTopic> listed = new TreeMap<>();
+    ListedTopic.all(planContext.inventory())
+        .forEach(each -> listed.put(each.name(), each.wanted()));
+    DefaultRetention retention =
+        new DefaultRetention(defaults, listed, isDirect ? changedFirst : Set.of());
+    if (ClusterTopics.canBeRead(brokers)) {
+      retention.check(ClusterTopics.reader(brokers, nodeQueries), findings);
+    } else {
+      retention.checkUnread("no broker is running", findings);
+    }
   }
 
   /** Adds the findings. */

@@ -13,6 +13,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Adds the phases that create and change the topics of the inventory to those of the brokers. */
 public final class TopicPhases {
@@ -45,6 +46,20 @@ public final class TopicPhases {
     }
     all.add(first, phase(BEFORE_RESTARTS, Part.BEFORE_RESTARTS, topics, brokers, List.of()));
     return List.copyOf(all);
+  }
+
+  /** Checks whether a phase changes topics. */
+  public static boolean changesTopics(Phase phase) {
+    return phase.component().equals(Broker.NAME)
+        && Set.of(BEFORE_RESTARTS, AFTER_RESTARTS).contains(phase.title());
+  }
+
+  /**
+   * Returns the same phases and gates without changes of topics. Only install makes those, because
+   * only it shows their consequences first, and moves the replicas that they need.
+   */
+  public static List<Phase> leaveTopics(List<Phase> phases) {
+    return phases.stream().map(each -> changesTopics(each) ? each.with(Map.of()) : each).toList();
   }
 
   private static Phase phase(

@@ -44,10 +44,14 @@ class TopicChecksTest {
 
   /** Returns the findings of a plan in which every listed topic has drift. */
   private List<Finding> plan(String topics) {
+    return plan(topics, KafkaTopics.Part.values());
+  }
+
+  private List<Finding> plan(String topics, KafkaTopics.Part... drifting) {
     cluster.set(TOPICS, topics);
     Map<Resource, Drift> drifted = new HashMap<>();
     for (Resource resource : cluster.resources("kafka", "node1")) {
-      if (resource instanceof KafkaTopics listed) {
+      if (resource instanceof KafkaTopics listed && List.of(drifting).contains(listed.part())) {
         drifted.put(
             resource,
             new Drift(
@@ -156,6 +160,49 @@ class TopicChecksTest {
         .startsWith(
             "WARNING the brokers' new default would delete about 100 messages (100 kB); not yet read by billing (30)"
                 + " | these topics have no setting of their own: clicks (100) |");
+  }
+
+  @Test
+  void aLowerDefaultIsRefusedIfItWouldComeBeforeTheRetentionOfAListedTopic() {
+    kafka.topic("set").own.put("retention.ms", "-1");
+    kafka.topic("shorter");
+    kafka.topic("larger");
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    String topics =
+        "{clicks: {retention: 7d}, set: {retention: forever}, shorter: {retention: 1h}, larger: {partitions: 1}, new: {retention: 7d}}";
+
+    assertThat(FindingText.errors(plan(topics))).isEmpty();
+    assertThat(FindingText.errors(plan(topics, KafkaTopics.Part.ALL)))
+        .map(Finding::seen)
+        .containsExactly(
+            "the brokers' new default could delete messages that kafka.topics keeps in clicks");
+  }
+
+  @Test
+  void aLowerDefaultIsRefusedWhileTheRetentionOfAListedTopicCannotBeRead() {
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    kafka.failing = TopicQuery.Describe.class;
+    assertThat(FindingText.errors(plan("{clicks: {retention: 7d}}", KafkaTopics.Part.ALL)))
+        .map(Finding::why)
+        .containsExactly("it is unknown whether they have these settings yet: timed out");
+
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+    assertThat(FindingText.errors(plan("{clicks: {retention: 7d}}", KafkaTopics.Part.ALL)))
+        .map(Finding::why)
+        .containsExactly(
+            "it is unknown whether they have these settings yet: no broker is running");
+    assertThat(FindingText.errors(plan("{clicks: {replicas: 3}}", KafkaTopics.Part.ALL))).isEmpty();
+  }
+
+  @Test
+  void aHigherMinimumWaitsForTheReplicasThatAnInterruptedRunIsAdding() {
+    kafka.topic("clicks").inSync = List.of(0);
+    kafka.topic("clicks").own.put("min.insync.replicas", "1");
+    String topics = "{clicks: {replicas: 3, min_in_sync: 2}}";
+    assertThat(FindingText.errors(plan(topics))).hasSize(1);
+
+    kafka.topic("clicks").adding = List.of(1, 2);
+    assertThat(plan(topics)).isEmpty();
   }
 
   @Test
