@@ -292,6 +292,8 @@
           <skipTests>${skipTests}</skipTests>
           <!-- A misspelt suite must not pass. -->
           <failIfNoTests>true</failIfNoTests>
+          <!-- The tests mostly wait, and the optimizing compiler would take its time from the hosts. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>

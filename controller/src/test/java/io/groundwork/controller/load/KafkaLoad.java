@@ -148,7 +148,10 @@ public final class KafkaLoad implements AutoCloseable {
                 outcomes.refuse(partition, refusal.toString());
               }
             });
-        LockSupport.parkNanos(start + outcomes.sent() * pause - System.nanoTime());
+        long ahead = start + outcomes.sent() * pause - System.nanoTime();
+        if (ahead > POLL.toNanos()) {
+          LockSupport.parkNanos(ahead);
+        }
       }
     } finally {
       producer.close(ACKNOWLEDGE_TIMEOUT);
