@@ -7,6 +7,7 @@ import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -71,8 +72,8 @@ class ReleaseUpgradeIT {
     String file = inventory.write().toString();
     ReleasedVersion.run("install", "-i", file).expectExit(0);
 
-    try (KafkaLoad password = KafkaLoad.start(client("orders", file), LoadSettings.of("load-1"));
-        KafkaLoad key = KafkaLoad.start(client("billing", file), LoadSettings.of("load-2"))) {
+    try (KafkaLoad password = KafkaLoad.start(client("orders", file), load("load-1"));
+        KafkaLoad key = KafkaLoad.start(client("billing", file), load("load-2"))) {
       Groundwork.install(inventory).expectExit(0);
       lab.endWithoutRefusal(password, "a password of 1.0.0");
       lab.endWithoutRefusal(key, "a certificate of 1.0.0");
@@ -91,6 +92,11 @@ class ReleaseUpgradeIT {
     assertThat(refused.events("failed"))
         .anySatisfy(failed -> assertThat(failed.toString()).contains("node2", "it has format 2"));
     assertThat(Lab.NODES.stream().map(lab::fingerprint)).isEqualTo(before);
+  }
+
+  /** Returns a load that outlasts two rolling restarts of every member. */
+  private static LoadSettings load(String topic) {
+    return new LoadSettings(topic, 3, 20, 100, Duration.ofMinutes(15));
   }
 
   /** Returns the settings that version 1.0.0 writes for a client. */
