@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retires keys of small clusters, and tries the old and the new keys at their ports. */
 @Tag(Suite.SECURITY)
-@OnLab(LabState.BARE)
+@OnLab(value = LabState.BARE, eachTest = true)
 class RetiredKeysIT {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final int HANDSHAKE_MILLIS = 60_000;
