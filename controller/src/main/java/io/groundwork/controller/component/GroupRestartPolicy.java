@@ -19,9 +19,6 @@ public interface GroupRestartPolicy {
    */
   @Nullable String obstacle(Set<String> hosts, NodeQueries nodeQueries);
 
-  /** Does for several members what {@link RollingRestartPolicy#stopGates} does for one. */
+  /** Returns the gates that must pass right before members without an obstacle stop together. */
   List<Gate> stopGates(Set<String> hosts);
-
-  /** Does for several members what {@link RollingRestartPolicy#stepsBetweenRestarts} does. */
-  List<Step> stepsBetweenRestarts(Set<String> hosts);
 }

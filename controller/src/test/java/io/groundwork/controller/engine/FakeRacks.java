@@ -2,9 +2,12 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.GroupRestartPolicy;
+import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeRacks implements RollingRestartPolicy, GroupRestartPolicy {
   public final Map<String, String> racks = new HashMap<>();
   public final List<Set<String>> sharingReplicas = new ArrayList<>();
+  public boolean handsOver;
   private final RunScenario scenario;
 
   public FakeRacks(RunScenario scenario) {
@@ -55,7 +59,18 @@ public final class FakeRacks implements RollingRestartPolicy, GroupRestartPolicy
   }
 
   @Override
-  public List<Step> stepsBetweenRestarts(Set<String> hosts) {
-    return List.of();
+  public List<Step> stepsBetweenRestarts(String host) {
+    return handsOver
+        ? List.of(new HandOver(host + " hands over", "broker", Duration.ZERO, scenario.journal))
+        : List.of();
+  }
+
+  private record HandOver(String name, String component, Duration timeout, ActionJournal journal)
+      implements Step {
+    @Override
+    public Verdict run(NodeChanges nodeChanges) {
+      journal.add(name);
+      return new Verdict.Pass("done");
+    }
   }
 }

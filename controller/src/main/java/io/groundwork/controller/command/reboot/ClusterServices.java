@@ -105,10 +105,16 @@ final class ClusterServices {
         running(hosts).stream().flatMap(phase -> stopGates(phase, hosts).stream()).toList());
   }
 
-  /** Stops the services. Their gates are checked again, because time has passed. */
+  /**
+   * Stops the services, after the steps of a restart. Their gates are checked again, because time
+   * has passed.
+   */
   void stop(Set<String> hosts) {
     for (Phase phase : running(hosts)) {
       Set<String> members = members(phase, hosts);
+      if (members.size() == 1) {
+        gateRunner.run(policy(phase).stepsBetweenRestarts(members.iterator().next()));
+      }
       gateRunner.requireOpen(stopGates(phase, hosts));
       apply(phase, members, "Stop", service -> new ServiceStopped(service.unit()));
       gateRunner.requireOpen(component(phase).stoppedGates(planContext, members));

@@ -104,7 +104,10 @@ interface MachineGate extends Gate {
       return problems.isEmpty()
           ? new Verdict.Pass("as before, and writable: " + String.join(", ", mounts.keySet()))
           : new Verdict.NotYet(
-              String.join("; ", problems) + ". Check /etc/fstab and dmesg, and mount the disk");
+              String.join("; ", problems)
+                  + ". Check /etc/fstab and dmesg, and mount the disk. If you have moved the data on purpose,"
+                  + " delete its line from "
+                  + RebootQuery.RECORD);
     }
   }
 

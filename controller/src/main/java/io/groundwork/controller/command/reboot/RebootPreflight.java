@@ -5,16 +5,21 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks before the first change that the machines can reboot, and names what that interrupts. */
 record RebootPreflight(RunContext context, ClusterServices services) {
@@ -39,27 +44,68 @@ record RebootPreflight(RunContext context, ClusterServices services) {
                     + host.name()
                     + "'");
       }
+      checkBastion(host.host(), findings);
       checkData(host, hooks.dataDirectories(host.name()), findings);
       hooks.check(host.name(), findings);
     }
     List<String> names = hosts.stream().map(RebootHost::name).toList();
     services.phases().forEach(phase -> checkCluster(phase, names, stopped, findings));
-    checkDrainedAlone(names.stream().filter(stopped::containsKey).toList(), hooks, findings);
+    checkFirstGroup(
+        hosts.stream()
+            .filter(host -> !host.hasRebooted())
+            .map(RebootHost::name)
+            .filter(stopped::containsKey)
+            .toList(),
+        stopped,
+        findings);
     if (!RestartRisks.report(context, findings.all())) {
       throw new RunAbortedException("the machines cannot reboot now");
     }
   }
 
-  /** Machines with a stopped service go together, but no two of them may be drained at once. */
-  private static void checkDrainedAlone(
-      List<String> stopped, ComponentHooks hooks, Findings findings) {
-    List<String> drained = stopped.stream().filter(hooks::isDrained).toList();
-    for (String host : drained.stream().skip(1).toList()) {
-      new HostCheck(findings, host, "member-stopped")
-          .error(
-              "a service does not run here, and on " + drained.get(0),
-              "such machines reboot together, but nodes are drained one at a time",
-              "Start it first: groundwork start --limit " + host);
+  /** Machines with a stopped service go together, so no cluster may rely on two of them. */
+  private void checkFirstGroup(
+      List<String> group, Map<String, List<String>> stopped, Findings findings) {
+    ComponentHooks hooks = new ComponentHooks(context, services.planContext());
+    Set<List<String>> conflicts = new LinkedHashSet<>();
+    conflicts.add(group.stream().filter(hooks::isDrained).toList());
+    services.phases().forEach(phase -> conflicts.add(running(phase, group, stopped)));
+    for (List<String> hosts : conflicts) {
+      if (hosts.size() > 1) {
+        new HostCheck(findings, hosts.get(0), "member-stopped")
+            .error(
+                "a service is stopped on each of " + String.join(", ", hosts),
+                "such machines reboot together, but these also serve one cluster",
+                "Start the services first: groundwork start --limit " + String.join(",", hosts));
+      }
+    }
+  }
+
+  private static List<String> running(
+      Phase phase, List<String> hosts, Map<String, List<String>> stopped) {
+    return ClusterServices.members(phase, hosts).stream()
+        .filter(host -> !stopped.getOrDefault(host, List.of()).contains(phase.component()))
+        .toList();
+  }
+
+  /** The reboot of a bastion would cut the connections to the hosts behind it. */
+  private void checkBastion(Host host, Findings findings) {
+    PlanContext planContext = services.planContext();
+    Set<String> addresses = new HashSet<>(planContext.facts(host).addresses());
+    addresses.addAll(List.of(host.name(), host.address()));
+    for (Host other : planContext.inventory().hosts().values()) {
+      Host.Ssh.Bastion bastion = other.ssh().bastion();
+      if (bastion != null
+          && addresses.contains(bastion.address())
+          && !other.name().equals(host.name())
+          && planContext.facts().containsKey(other.name())) {
+        new HostCheck(findings, host.name(), "own-machine")
+            .error(
+                "Groundwork reaches " + other.name() + " through this machine",
+                "its reboot would cut that connection",
+                "Leave it out: --limit '!" + host.name() + "'");
+        return;
+      }
     }
   }
 
@@ -80,10 +126,7 @@ record RebootPreflight(RunContext context, ClusterServices services) {
 
   private void checkCluster(
       Phase phase, List<String> rebooting, Map<String, List<String>> stopped, Findings findings) {
-    List<String> running =
-        ClusterServices.members(phase, rebooting).stream()
-            .filter(host -> !stopped.getOrDefault(host, List.of()).contains(phase.component()))
-            .toList();
+    List<String> running = running(phase, rebooting, stopped);
     if (!running.isEmpty()) {
       ClusterServices.policy(phase)
           .availabilityRisks(running, context.sessionPool())

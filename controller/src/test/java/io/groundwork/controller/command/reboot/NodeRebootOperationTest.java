@@ -27,7 +27,8 @@ class NodeRebootOperationTest {
   private final FakeKubernetesCluster kubernetes = new FakeKubernetesCluster();
   private final Map<String, FakeMachine> machines = new TreeMap<>();
   private final Map<String, Answer> drains = new HashMap<>();
-  private final RunScenario scenario = new RunScenario(cluster());
+  private final PlanContextBuilder cluster = cluster();
+  private final RunScenario scenario = new RunScenario(cluster);
   private boolean kubeletsReport = true;
 
   private static PlanContextBuilder cluster() {
@@ -134,6 +135,18 @@ class NodeRebootOperationTest {
 
     assertThat(reboot()).isEqualTo(3);
 
+    assertThat(actions()).isEmpty();
+  }
+
+  @Test
+  void theBastionOfAnotherHostDoesNotReboot() {
+    cluster.set("/hosts/w1/ssh/bastion/address", cluster.host("cp1").address());
+
+    assertThat(reboot()).isEqualTo(3);
+
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(Event.Finding::seen)
+        .contains("Groundwork reaches w1 through this machine");
     assertThat(actions()).isEmpty();
   }
 }

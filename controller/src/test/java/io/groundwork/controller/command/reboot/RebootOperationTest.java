@@ -259,6 +259,30 @@ class RebootOperationTest {
   }
 
   @Test
+  void twoMembersOfTheQuorumDoNotGoTogetherBecauseTheirBrokersAreStopped() {
+    machine("b").stop(BROKER.unit());
+    machine("c").stop(BROKER.unit());
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(Event.Finding::action)
+        .containsExactly("Start the services first: groundwork start --limit b,c");
+    assertThat(hostsThat("apply")).isEmpty();
+  }
+
+  @Test
+  void aMemberHandsOverItsWorkAsBeforeARestart() {
+    scenario.limit = List.of("d");
+    racks.handsOver = true;
+
+    assertThat(reboot(null, false)).isZero();
+
+    assertThat(scenario.journal.lines())
+        .containsSubsequence("d hands over", "d apply resting broker.service");
+  }
+
+  @Test
   void aMachineWithItsDataInMemoryDoesNotReboot() {
     machine("d").node.facts.mount("tmpfs", "/data", "tmpfs", 1L << 30);
 
