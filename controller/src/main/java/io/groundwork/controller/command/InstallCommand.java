@@ -190,8 +190,8 @@ public final class InstallCommand extends HostCommand {
     ClusterPlan plan = checked.plan();
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
     Event.PlannedChanges changes =
-        new PlanOverview(plan, planEffects, RestartTimes.of(context)).changes();
-    context.runInputs().events().add(changes);
+        new PlanOverview(plan, planEffects, RestartTimes.of(context))
+            .report(context.runInputs().events());
     CorrectedPasswords.report(plan, context.runInputs().events());
     boolean isInterrupting = changes.components().stream().anyMatch(ComponentChange::oneAtATime);
     if (savedPlan == null && (isInterrupting || migrationSteps.areRequired())) {

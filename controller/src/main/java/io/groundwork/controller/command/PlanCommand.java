@@ -94,7 +94,7 @@ public final class PlanCommand extends HostCommand {
     PlanEffects planEffects =
         new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());
     EventSink events = context.runInputs().events();
-    events.add(new PlanOverview(plan, planEffects, RestartTimes.of(context)).changes());
+    new PlanOverview(plan, planEffects, RestartTimes.of(context)).report(events);
     for (PlanEffects.Effect effect : planEffects.effects()) {
       events.add(new Event.PlanDetail(effect.host(), effect.component(), effect.text()));
     }

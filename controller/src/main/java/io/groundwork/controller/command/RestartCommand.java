@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
       "",
       "Restarts a member only while the others keep the cluster available, and the leader or"
           + " active controller last. Starts stopped services first. Changes no files."
+          + " With kafka.restart: rack, the brokers of a rack restart together if their replicas allow it."
     },
     footer = {
       "",
@@ -79,10 +80,8 @@ public final class RestartCommand extends HostCommand {
 
   private static void show(RunContext context, ClusterPlan plan) {
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
-    context
-        .runInputs()
-        .events()
-        .add(new PlanOverview(plan, planEffects, RestartTimes.of(context)).changes());
+    new PlanOverview(plan, planEffects, RestartTimes.of(context))
+        .report(context.runInputs().events());
     for (Phase phase : plan.phaseList().phases()) {
       phase
           .resourcesByHost()

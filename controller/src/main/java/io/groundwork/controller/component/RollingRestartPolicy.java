@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines how serving members of a cluster are restarted: one at a time, with the phase's read-only
- * gates before and after each restart. The members of a new cluster all start at once.
+ * Defines how serving members of a cluster are restarted: one at a time or in {@link #groups}, with
+ * the phase's read-only gates before and after each restart. The members of a new cluster all start
+ * at once.
  */
 public interface RollingRestartPolicy {
 

@@ -90,15 +90,7 @@ public final class PhaseScheduler {
       Phase phase = phases.get(i);
       RollingRestartPolicy policy = phase.rollingRestartPolicy();
       if (policy != null && !phase.resourcesByHost().isEmpty()) {
-        rollingRestarts.put(
-            i,
-            new RollingRestart(
-                phase,
-                policy,
-                context.sessionPool(),
-                gateRunner::requireOpen,
-                gateRunner::run,
-                context.executor().threads()));
+        rollingRestarts.put(i, new RollingRestart(phase, policy, context, gateRunner));
       }
     }
     return rollingRestarts;

@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
+import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -12,6 +13,7 @@ import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +32,9 @@ public final class PlanEffects {
   private final ClusterPlan plan;
   private final NodeQueries nodeQueries;
   private final Map<String, Long> bytesPerSecondByHost;
+
+  /** Kept, because forming groups takes many queries. */
+  private final IdentityHashMap<Phase, List<RestartGroup>> restartGroups = new IdentityHashMap<>();
 
   /**
    * One effect of the plan.
@@ -222,28 +227,33 @@ public final class PlanEffects {
   }
 
   /** Returns the hosts whose services restart in the phase; in a cluster, in their order. */
-  List<String> restartOrder(Phase phase) {
-    return restartOrder(phase, restarts(phase, new ArrayList<>()));
+  List<RestartGroup> restartGroups(Phase phase) {
+    return restartGroups.computeIfAbsent(phase, this::formGroups);
   }
 
-  private List<String> restartOrder(Phase phase, Map<String, String> restarts) {
-    List<String> hosts = List.copyOf(restarts.keySet());
-    return phase.rollingRestartPolicy() == null || hosts.isEmpty()
-        ? hosts
-        : phase.rollingRestartPolicy().restartOrder(hosts, nodeQueries);
+  private List<RestartGroup> formGroups(Phase phase) {
+    List<String> hosts = List.copyOf(restarts(phase, new ArrayList<>()).keySet());
+    RollingRestartPolicy policy = phase.rollingRestartPolicy();
+    List<String> order =
+        policy == null || hosts.isEmpty() ? hosts : policy.restartOrder(hosts, nodeQueries);
+    GroupRestartPolicy groups = policy == null ? null : policy.groups();
+    return groups == null
+        ? order.stream().map(host -> new RestartGroup(List.of(host), List.of())).toList()
+        : RestartGroup.all(order, RestartGroup.rules(groups, nodeQueries));
   }
 
   private void order(Phase phase, Map<String, String> restarts, List<Effect> effects) {
     if (phase.rollingRestartPolicy() == null || restarts.isEmpty()) {
       return;
     }
-    List<String> order = restartOrder(phase, restarts);
+    List<RestartGroup> groups = restartGroups(phase);
     String text =
         (phase.rollingRestartPolicy().needsAllHosts()
                 ? "second rolling restart (" + phase.title() + "): "
                 : "")
-            + "restarts one at a time, with gates in between: "
-            + String.join(", ", order)
+            + (groups.size() < restarts.size() ? "restarts in groups" : "restarts one at a time")
+            + ", with gates in between: "
+            + RestartGroup.describe(groups)
             + " (current order; the leader is determined again during the run)";
     effects.add(new Effect(null, phase.component(), text));
   }

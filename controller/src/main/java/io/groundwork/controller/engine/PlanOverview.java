@@ -4,9 +4,12 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.EventSink;
+import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Summarizes a plan: what happens to each component, from which version to which, and where. */
 public final class PlanOverview {
@@ -33,8 +37,33 @@ public final class PlanOverview {
     this.secondsToRestart = secondsToRestart;
   }
 
+  /**
+   * Reports the changes, then the rounds of clusters that restart in groups. Returns the changes.
+   */
+  public Event.PlannedChanges report(EventSink events) {
+    Event.PlannedChanges changes = changes();
+    events.add(changes);
+    plan.phaseList().phases().stream().flatMap(this::rounds).distinct().forEach(events::add);
+    return changes;
+  }
+
+  private Stream<Event.Note> rounds(Phase phase) {
+    RollingRestartPolicy policy = phase.rollingRestartPolicy();
+    List<RestartGroup> groups = planEffects.restartGroups(phase);
+    if (policy == null || policy.groups() == null || groups.isEmpty()) {
+      return Stream.of();
+    }
+    String order =
+        "restarts in "
+            + Format.count(groups.size(), "round")
+            + ": "
+            + RestartGroup.describe(groups);
+    return Stream.concat(Stream.of(order), groups.stream().flatMap(g -> g.reasons().stream()))
+        .map(text -> new Event.Note(null, phase.component(), text));
+  }
+
   /** Returns the changes in the order of the run; without components that stay as they are. */
-  public Event.PlannedChanges changes() {
+  private Event.PlannedChanges changes() {
     Map<String, List<Phase>> phases = new LinkedHashMap<>();
     for (Phase phase : plan.phaseList().phases()) {
       phases.computeIfAbsent(phase.component(), name -> new ArrayList<>()).add(phase);
@@ -69,9 +98,9 @@ public final class PlanOverview {
     boolean isCluster = false;
     long seconds = 0;
     for (Phase phase : phases) {
-      List<String> order = planEffects.restartOrder(phase);
+      List<RestartGroup> order = planEffects.restartGroups(phase);
       starts.addAll(planEffects.starts(phase));
-      restarts.addAll(order);
+      order.forEach(group -> restarts.addAll(group.hosts()));
       boolean inTurn = phase.rollingRestartPolicy() != null && !order.isEmpty();
       isCluster |= inTurn;
       seconds += inTurn ? order.size() * secondsToRestart.applyAsLong(component) : 0;

@@ -1,5 +1,7 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.controller.component.GroupRestartPolicy;
+import io.groundwork.controller.component.NodeQueries;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,6 +24,21 @@ public record RestartGroup(List<String> hosts, List<String> reasons) {
 
     /** Returns why two or more hosts must not stop at once; null if they may. */
     @Nullable String obstacle(Set<String> hosts);
+  }
+
+  /** Returns the rules for the members of one cluster. */
+  static Rules rules(GroupRestartPolicy policy, NodeQueries nodeQueries) {
+    return new Rules() {
+      @Override
+      public String groupOf(String host) {
+        return policy.groupOf(host);
+      }
+
+      @Override
+      public @Nullable String obstacle(Set<String> hosts) {
+        return policy.obstacle(hosts, nodeQueries);
+      }
+    };
   }
 
   /** Returns the first host, with as many others of its group as the rules allow. */

@@ -1,21 +1,21 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.Event;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Stopped members start in parallel, after the component's start gates have passed (their data
  * may be missing). Running members that need a restart wait until all stopped members have started.
  * Then they restart one at a time, in the order that the component defines: the leader last, and
- * determined again before each restart.
+ * determined again before each restart. If the component defines groups, other members of the next
+ * one's group join it, as far as the running cluster allows.
  *
  * <p>Two conditions must hold before each restart:
  *
@@ -35,30 +36,29 @@ import org.jspecify.annotations.Nullable;
  *       if it defines none.
  * </ul>
  *
+ * <p>A group is formed only then, when the state of the cluster has settled, and has its own gates.
+ *
  * <p>After the last restart, the gates of the phase verify all members.
  */
 final class RollingRestart {
   private final Phase phase;
   private final RollingRestartPolicy rollingRestartPolicy;
-  private final NodeQueries nodeQueries;
-  private final Consumer<List<Gate>> gateChecker;
-  private final Consumer<List<Step>> stepRunner;
+  private final RunContext context;
+  private final GateRunner gateRunner;
   private final Map<String, CompletableFuture<Boolean>> restartNeeded = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> turns = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> ends = new HashMap<>();
+  private int rounds;
 
   RollingRestart(
       Phase phase,
       RollingRestartPolicy rollingRestartPolicy,
-      NodeQueries nodeQueries,
-      Consumer<List<Gate>> gateChecker,
-      Consumer<List<Step>> stepRunner,
-      Executor threads) {
+      RunContext context,
+      GateRunner gateRunner) {
     this.phase = phase;
     this.rollingRestartPolicy = rollingRestartPolicy;
-    this.nodeQueries = nodeQueries;
-    this.gateChecker = gateChecker;
-    this.stepRunner = stepRunner;
+    this.context = context;
+    this.gateRunner = gateRunner;
     for (String host : phase.resourcesByHost().keySet()) {
       restartNeeded.put(host, new CompletableFuture<>());
       turns.put(host, new CompletableFuture<>());
@@ -66,7 +66,7 @@ final class RollingRestart {
     }
     CompletableFuture<Void> unused =
         CompletableFuture.allOf(restartNeeded.values().toArray(CompletableFuture[]::new))
-            .thenRunAsync(this::conduct, threads)
+            .thenRunAsync(this::conduct, context.executor().threads())
             .whenComplete((done, failure) -> release(failure));
   }
 
@@ -78,13 +78,13 @@ final class RollingRestart {
   void awaitStart(String host) {
     List<Gate> gates = rollingRestartPolicy.startGates(host);
     if (!gates.isEmpty()) {
-      gateChecker.accept(gates);
+      gateRunner.requireOpen(gates);
     }
   }
 
   /** Returns the check between the stop and the start of a member. Call it before its turn. */
   Optional<StopCheck> stopCheck(String host) {
-    return rollingRestartPolicy.stopCheck(host, nodeQueries);
+    return rollingRestartPolicy.stopCheck(host, context.sessionPool());
   }
 
   /** Records that the member has started, or that it needed neither start nor restart. */
@@ -122,22 +122,42 @@ final class RollingRestart {
           }
         });
     while (!waiting.isEmpty()) {
-      String host = next(waiting);
-      checkGatesBeforeRestart(waiting, host);
-      future(turns, host).complete(null);
-      HostExecutor.join(future(ends, host));
-      waiting.remove(host);
+      List<String> order = order(waiting);
+      checkGatesBeforeRestart(waiting, order.get(0));
+      List<String> hosts = group(order);
+      hosts.forEach(host -> future(turns, host).complete(null));
+      HostExecutor.awaitAll(hosts.stream().map(host -> future(ends, host)).toList());
+      hosts.forEach(waiting::remove);
     }
   }
 
-  /**
-   * Returns the next member in the component's order. Members missing from that order come last.
-   */
-  private String next(Set<String> waiting) {
-    return rollingRestartPolicy.restartOrder(List.copyOf(waiting), nodeQueries).stream()
-        .filter(waiting::contains)
-        .findFirst()
-        .orElseGet(() -> waiting.iterator().next());
+  /** Returns the members in the component's order. Members missing from that order come last. */
+  private List<String> order(Set<String> waiting) {
+    Set<String> order =
+        new LinkedHashSet<>(
+            rollingRestartPolicy.restartOrder(List.copyOf(waiting), context.sessionPool()));
+    order.retainAll(waiting);
+    order.addAll(waiting);
+    return List.copyOf(order);
+  }
+
+  /** Returns the first member, and those that restart with it, after their gates have passed. */
+  private List<String> group(List<String> order) {
+    GroupRestartPolicy groups = rollingRestartPolicy.groups();
+    if (groups == null) {
+      return List.of(order.get(0));
+    }
+    RestartGroup group =
+        RestartGroup.first(order, RestartGroup.rules(groups, context.sessionPool()));
+    if (group.hosts().size() > 1) {
+      gateRunner.requireOpen(groups.stopGates(Set.copyOf(group.hosts())));
+    }
+    rounds++;
+    String text = "round " + rounds + ": " + RestartGroup.describe(List.of(group));
+    String reasons =
+        group.reasons().stream().map(reason -> "; " + reason).collect(Collectors.joining());
+    context.runInputs().events().add(new Event.Note(null, phase.component(), text + reasons));
+    return group.hosts();
   }
 
   /**
@@ -146,11 +166,11 @@ final class RollingRestart {
    */
   private void checkGatesBeforeRestart(Set<String> waiting, String next) {
     List<Gate> gates = phase.gates().stream().filter(gate -> !gate.writes()).toList();
-    gateChecker.accept(
+    gateRunner.requireOpen(
         gates.stream().filter(g -> g.host() != null && !waiting.contains(g.host())).toList());
-    stepRunner.accept(rollingRestartPolicy.stepsBetweenRestarts(next));
+    gateRunner.run(rollingRestartPolicy.stepsBetweenRestarts(next));
     List<Gate> before = rollingRestartPolicy.stopGates(next);
-    gateChecker.accept(
+    gateRunner.requireOpen(
         before.isEmpty() ? gates.stream().filter(gate -> gate.host() == null).toList() : before);
   }
 

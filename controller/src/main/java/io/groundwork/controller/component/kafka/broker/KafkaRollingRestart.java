@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -11,6 +12,7 @@ import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts brokers one rack after the other, in the order of their ids. With ZooKeeper, one of them
@@ -80,6 +83,13 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   private static String rack(Broker broker) {
     String rack = broker.settings().rackOrProperty();
     return rack == null ? "" : rack;
+  }
+
+  @Override
+  public @Nullable GroupRestartPolicy groups() {
+    return brokers.all().get(0).settings().restart() == KafkaSettings.Restart.RACK
+        ? new RackRestart(brokers)
+        : null;
   }
 
   @Override

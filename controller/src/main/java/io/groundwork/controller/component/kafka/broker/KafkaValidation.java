@@ -54,6 +54,7 @@ public final class KafkaValidation {
     settings.check(h -> Plugins.validate(of(h).plugins()), "plugins");
     TopicValidation.check(inventory, settings);
     checkRacks(inventory, problems);
+    checkRestart(inventory, problems);
     KafkaPropertyValidation.check(inventory, settings);
     KafkaProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());
     checkIds(inventory, problems);
@@ -98,6 +99,33 @@ public final class KafkaValidation {
           without.get(0).name(),
           Broker.NAME);
     }
+  }
+
+  private static void checkRestart(Inventory inventory, Problems problems) {
+    List<Host> brokers = inventory.with(Broker.NAME);
+    List<Host> byRack =
+        brokers.stream().filter(h -> of(h).restart() == KafkaSettings.Restart.RACK).toList();
+    if (!byRack.isEmpty() && byRack.size() < brokers.size()) {
+      problems.error(
+          "brokers of one cluster have different values of restart",
+          "set restart only under components",
+          "hosts",
+          byRack.get(0).name(),
+          Broker.NAME,
+          "restart");
+      return;
+    }
+    byRack.stream()
+        .filter(h -> of(h).rackOrProperty() == null)
+        .findFirst()
+        .ifPresent(
+            h ->
+                problems.error(
+                    "restart is rack, but " + h.name() + " has no rack",
+                    "set kafka: {rack: …} for all brokers, or remove restart",
+                    "hosts",
+                    h.name(),
+                    Broker.NAME));
   }
 
   private static @Nullable Violation features(KafkaSettings settings) {

@@ -46,6 +46,11 @@ public record KafkaSettings(
                 "Rack or zone of the machine. Replicas of a partition are placed in different"
                     + " racks.")
         @Nullable String rack,
+    @Setting(
+            doc =
+                "What restarts or reboots at once: one broker, or the brokers of a rack as far as their replicas allow it.",
+            value = "broker")
+        Restart restart,
     @Setting(doc = "Additional lines of server.properties, by name.", value = "{}")
         Map<String, String> properties,
     @Setting(
@@ -77,6 +82,12 @@ public record KafkaSettings(
     ZOOKEEPER,
     MIGRATING,
     KRAFT
+  }
+
+  /** What restarts at once. */
+  public enum Restart {
+    BROKER,
+    RACK
   }
 
   /** Returns the rack, which can also be set as a property. */
