@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
 import java.time.Duration;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,13 +60,6 @@ class InterruptionIT {
 
   /** Waits until the run has changed a resource whose name begins like this. */
   private static void awaitChange(RunningCommand run, String resource) throws InterruptedException {
-    Pattern changed =
-        Pattern.compile(
-            Pattern.quote("\"resource\":\"" + resource) + "[^\"]*\",\"outcome\":\"changed\"");
-    while (!changed.matcher(run.outputSoFar()).find()) {
-      if (run.endsWithin(Duration.ofMillis(20))) {
-        throw new AssertionError("it never changed " + resource + "\n" + run.await(LIMIT));
-      }
-    }
+    run.awaitOutput(RunningCommand.change(resource));
   }
 }

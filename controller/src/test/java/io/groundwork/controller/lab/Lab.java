@@ -118,11 +118,6 @@ public final class Lab implements AutoCloseable {
       up("3");
       return;
     }
-    if (state == LabState.MIGRATING) {
-      restore(LabState.INSTALLED);
-      Migrations.install(state.inventory(this)).expectExit(0);
-      return;
-    }
     restore(LabState.BARE);
     String inventory = state.inventory(this).write().toString();
     CommandOutput installed =

@@ -24,9 +24,7 @@ public enum LabState {
    * Kafka 4 with a broker and a controller on each host, as in the lab's own inventory, and the
    * topic {@link #TOPIC} with some messages.
    */
-  KAFKA_4,
-  /** {@link #INSTALLED}, and then taken to {@code metadata: migrating}. */
-  MIGRATING;
+  KAFKA_4;
 
   /** Topic with three partitions and three replicas of each. */
   static final String TOPIC = "kept";
@@ -42,7 +40,6 @@ public enum LabState {
       case BARE, INSTALLED -> lab.inventory();
       case KAFKA_3_5 -> KafkaTarballs.withVersion(lab.inventory(), KafkaTarballs.OLD);
       case KAFKA_4 -> lab.kafka4Inventory();
-      case MIGRATING -> Migrations.withControllers(lab.inventory(), "migrating");
     };
   }
 }

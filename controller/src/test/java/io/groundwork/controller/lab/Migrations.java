@@ -7,12 +7,16 @@ import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadReport;
 import io.groundwork.controller.load.LoadSettings;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -28,6 +32,7 @@ final class Migrations {
   /** One run has up to two rolling restarts of the brokers, and starts the controllers. */
   static final Duration LIMIT = Duration.ofMinutes(12);
 
+  private static final int PARTITIONS = 6;
   private static final String GROUP = "readers";
   private static final String RETENTION = "retention.ms";
 
@@ -71,22 +76,31 @@ final class Migrations {
     return start(inventory).await(LIMIT);
   }
 
-  /** Installs an inventory while clients work. They must get no error, and no message twice. */
-  static CommandOutput installUnderLoad(Lab lab, HostsYaml inventory, String step)
-      throws InterruptedException {
-    LoadSettings settings =
-        new LoadSettings(step + "-" + System.nanoTime(), 6, 20, 100, Duration.ofMinutes(15));
-    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), settings)) {
-      CommandOutput run = install(inventory).expectExit(0);
-      LoadReport report = lab.end(load, step + " in " + run.millis() / 1000 + " s");
+  /** Makes a change while clients work. They must get no error, and no message twice. */
+  static LoadReport underLoad(
+      Lab lab, Map<String, Object> connection, String topic, Callable<CommandOutput> change)
+      throws Exception {
+    LoadSettings settings = new LoadSettings(topic, PARTITIONS, 20, 100, Duration.ofMinutes(15));
+    try (KafkaLoad load = KafkaLoad.start(connection, settings)) {
+      Instant start = Instant.now();
+      change.call().expectExit(0);
+      long seconds = Duration.between(start, Instant.now()).toSeconds();
+      LoadReport report = lab.end(load, topic + " in " + seconds + " s");
       assertThat(report.duplicates()).as(report.toString()).isZero();
       assertThat(report.refused()).as(report.toString()).isZero();
-      return run;
+      return report;
     }
   }
 
-  static Admin admin(Lab lab) {
-    return Admin.create(Map.of("bootstrap.servers", String.join(",", lab.brokers())));
+  /** Returns the settings of a client of three brokers without encryption. */
+  static Map<String, Object> connection(Lab lab) {
+    return Map.of("bootstrap.servers", String.join(",", lab.brokers()));
+  }
+
+  /** Returns the state of ZooKeeper's unit on a host that must still have its data. */
+  static String zooKeeperState(Lab lab, String node) {
+    return lab.asRoot(
+        node, "test -d /var/lib/zookeeper/version-2; systemctl is-active zookeeper || true");
   }
 
   /** Returns the names of the gates that have passed in a run. */
@@ -144,6 +158,17 @@ final class Migrations {
                 .get(new TopicPartition(topic, 0))
                 .offset())
         .isOne();
+  }
+
+  /** Returns how many messages the topic of a load has. */
+  static int messages(Admin admin, String topic) throws ExecutionException, InterruptedException {
+    Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+    for (int partition = 0; partition < PARTITIONS; partition++) {
+      ends.put(new TopicPartition(topic, partition), OffsetSpec.latest());
+    }
+    return admin.listOffsets(ends).all().get().values().stream()
+        .mapToInt(end -> (int) end.offset())
+        .sum();
   }
 
   /** Returns the value that is in force for a topic. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Represents a running command. Its output goes to files, so that it never blocks on a full pipe.
@@ -100,6 +101,21 @@ public final class RunningCommand {
       return Files.exists(out) ? Files.readString(out) : "";
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns what the JSON output has once a resource whose name begins like this has changed. */
+  static Pattern change(String resource) {
+    return Pattern.compile(
+        Pattern.quote("\"resource\":\"" + resource) + "[^\"]*\",\"outcome\":\"changed\"");
+  }
+
+  /** Waits until the standard output has a match. The test fails if the command ends before. */
+  void awaitOutput(Pattern pattern) throws InterruptedException {
+    while (!pattern.matcher(outputSoFar()).find()) {
+      if (endsWithin(Duration.ofMillis(20))) {
+        throw new AssertionError("it never printed " + pattern + "\n" + await(Duration.ZERO));
+      }
     }
   }
 

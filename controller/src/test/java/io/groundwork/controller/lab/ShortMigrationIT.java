@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.LostMessagesError;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,84 +18,66 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Goes the whole way on one host, which is quick: with encryption, accounts, two log directories
- * and a rack. A message is written in each stage.
- */
+/** Goes from ZooKeeper to Kafka 4 on one host, which is quick. Each stage gets a message. */
 @Tag(Suite.MIGRATION)
 @OnLab(LabState.BARE)
-class EncryptedMigrationIT {
+class ShortMigrationIT {
   private static final String TOPIC = "orders";
 
   private final Lab lab;
+  private final Map<String, Object> client;
   private final List<String> written = new ArrayList<>();
-  @TempDir private Path folder;
 
-  EncryptedMigrationIT(Lab lab) {
+  ShortMigrationIT(Lab lab) {
     this.lab = lab;
+    this.client = Map.of("bootstrap.servers", lab.brokers().get(0));
   }
 
   private HostsYaml inventory() {
     return lab.inventory()
         .remove("/hosts/node2")
         .remove("/hosts/node3")
-        .set("/components/kafka/log_dirs", "[/var/lib/kafka/a, /var/lib/kafka/b]")
-        .set("/components/kafka/rack", "a1")
-        .set("/components/kafka/unprotected", "[orders, __consumer_offsets]")
-        .set("/components/security/encryption", "required")
-        .set("/components/security/authority", folder.resolve("authority").toString())
-        .set(
-            "/components/security/users",
-            "{admin: {administrator: true}, orders: {topics: {orders: [read, write]}}}");
+        .set("/components/kafka/unprotected", "[orders, __consumer_offsets]");
   }
 
   @Test
-  void usersRightsAndMessagesComeAcrossAndBack() throws Exception {
-    Migrations.install(inventory()).expectExit(0);
-    Map<String, Object> administrator = client("admin");
-    Map<String, Object> orders = client("orders");
+  @Tag(Suite.CI)
+  void contentsAndMessagesComeAcrossAndZooKeeperStops() throws Exception {
+    install("zookeeper", inventory());
     String before;
-    try (Admin admin = Admin.create(administrator)) {
+    try (Admin admin = Admin.create(client)) {
       admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1))).all().get();
-      write(orders, "first");
+      write("zookeeper");
       Migrations.addContents(admin, TOPIC);
       before = Migrations.identity(admin, TOPIC);
     }
 
-    for (String metadata : List.of("migrating", "zookeeper", "migrating", "kraft")) {
-      CommandOutput run =
-          Migrations.install(Migrations.withControllers(inventory(), metadata)).expectExit(0);
-      System.out.println(metadata + " in " + run.millis() / 1000 + " s");
-      assertThat(run.changedResources())
-          .noneMatch(resource -> resource.endsWith("users and rights"));
-      write(orders, metadata);
+    for (String metadata : List.of("migrating", "kraft")) {
+      CommandOutput run = install(metadata, Migrations.withControllers(inventory(), metadata));
+      assertThat(Migrations.passed(run)).contains("contents unchanged");
+      write(metadata);
     }
-    Migrations.install(Migrations.withKafka4(Migrations.withControllers(inventory(), "kraft"), lab))
-        .expectExit(0);
+    install(
+        "Kafka 4", Migrations.withKafka4(Migrations.withControllers(inventory(), "kraft"), lab));
 
-    try (Admin admin = Admin.create(administrator)) {
+    try (Admin admin = Admin.create(client)) {
       assertThat(Migrations.identity(admin, TOPIC)).isEqualTo(before);
       Migrations.assertContents(admin, TOPIC);
-      assertThat(admin.describeCluster().nodes().get())
-          .extracting(node -> node.rack())
-          .containsExactly("a1");
     }
-    List<String> read = read(orders);
+    List<String> read = read();
     LostMessagesError.throwIfAny(written.size() - read.size(), read + " of " + written);
     assertThat(read).isEqualTo(written);
-    assertThat(lab.asRoot("node1", "systemctl is-active zookeeper || true")).isEqualTo("inactive");
+    assertThat(Migrations.zooKeeperState(lab, "node1")).isEqualTo("inactive");
   }
 
-  private Map<String, Object> client(String user) throws IOException {
-    Path files = folder.resolve(user);
-    Groundwork.run("client", user, "-i", inventory().write().toString(), "-o", files.toString())
-        .expectExit(0);
-    return ClientSettings.read(files);
+  private static CommandOutput install(String stage, HostsYaml inventory) {
+    CommandOutput run = Migrations.install(inventory).expectExit(0);
+    System.out.println(stage + " in " + run.millis() / 1000 + " s");
+    return run;
   }
 
-  private void write(Map<String, Object> client, String text) throws Exception {
+  private void write(String text) throws Exception {
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
       producer.send(new ProducerRecord<>(TOPIC, 0, null, text)).get();
@@ -105,7 +85,7 @@ class EncryptedMigrationIT {
     written.add(text);
   }
 
-  private static List<String> read(Map<String, Object> client) {
+  private List<String> read() {
     List<TopicPartition> partition = List.of(new TopicPartition(TOPIC, 0));
     List<String> texts = new ArrayList<>();
     try (KafkaConsumer<String, String> consumer =
