@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
@@ -78,6 +79,17 @@ public interface ClusteredComponent extends Component {
    */
   default List<MigrationStep> migrationSteps(PlanContext planContext) {
     return List.of();
+  }
+
+  /**
+   * Returns the gate under which a host can be rebuilt although {@link #migrationSteps} are
+   * pending; null if they must come first.
+   *
+   * @param rest the context without that host
+   * @param own the facts of that host; none if its system was reinstalled
+   */
+  default @Nullable Gate rebuildGate(PlanContext rest, Facts own) {
+    return null;
   }
 
   /** Says where the cluster stands in a change of several runs, and what comes next; else null. */

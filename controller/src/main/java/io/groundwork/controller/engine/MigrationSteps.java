@@ -1,10 +1,13 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -85,12 +88,42 @@ public final class MigrationSteps {
    */
   public void requireNone() {
     if (areRequired()) {
-      throw context.refuse(
-          null,
-          "install must run first",
-          "the inventory contains a change of the cluster that takes several steps",
-          "Run install, which performs them one by one, then run this command again.");
+      throw refuse();
     }
+  }
+
+  /**
+   * Does the same before a rebuild, unless the components can take a host back between their steps.
+   *
+   * @param own the facts of that host; none if its system was reinstalled
+   * @throws RunAbortedException if one cannot
+   */
+  public void requireRebuildable(Facts own) {
+    for (Play play : plays()) {
+      if (context.runInputs().components().get(play.component())
+              instanceof ClusteredComponent clustered
+          && !of(play).isEmpty()) {
+        Gate gate = clustered.rebuildGate(planContext, own);
+        if (gate == null) {
+          throw refuse();
+        }
+        if (!context.gateRunner().findClosedGates(List.of(gate)).isEmpty()) {
+          throw context.refuse(
+              null,
+              "not rebuilt",
+              "the cluster is in a change of several steps, see the closed gate above",
+              "Nothing was changed. Do what the gate says.");
+        }
+      }
+    }
+  }
+
+  private RunAbortedException refuse() {
+    return context.refuse(
+        null,
+        "install must run first",
+        "the inventory contains a change of the cluster that takes several steps",
+        "Run install, which performs them one by one, then run this command again.");
   }
 
   /**

@@ -37,6 +37,7 @@ public class FakeComponent implements Component {
   final String name;
   public final List<Phase> phases = new ArrayList<>();
   public final List<MigrationStep> migrationSteps = new ArrayList<>();
+  public @Nullable Gate rebuildGate;
   public final List<Finding> findings = new ArrayList<>();
   public final List<Gate> stopGates = new ArrayList<>();
   final List<Gate> stoppedGates = new ArrayList<>();
@@ -172,6 +173,11 @@ public class FakeComponent implements Component {
     @Override
     public List<MigrationStep> migrationSteps(PlanContext planContext) {
       return migrationSteps;
+    }
+
+    @Override
+    public @Nullable Gate rebuildGate(PlanContext rest, Facts own) {
+      return rebuildGate;
     }
 
     @Override

@@ -68,14 +68,19 @@ public final class RebuildOperation implements Operation {
     proof.refusal(compared).ifPresent(context::refuse);
     Inventory others = all.filter(other -> !other.name().equals(name));
     Map<String, Facts> facts = new LinkedHashMap<>(others(context, others));
-    PlanContext rest = new PlanContext(others, Map.copyOf(facts), Map.of());
-    new MigrationSteps(context.withInventory(others), rest).requireNone();
+    PlanContext rest =
+        new Preflight(context.withInventory(others)).preparePlanContext(Map.copyOf(facts));
+    MigrationSteps steps = new MigrationSteps(context.withInventory(others), rest);
     Optional<Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
+      steps.requireRebuildable(Facts.NONE);
       requireOthersHealthy(context, recoveries(context, all, rest, host));
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
+    if (fresh.isEmpty()) {
+      steps.requireRebuildable(facts.getOrDefault(name, Facts.NONE));
+    }
     Host known = withRememberedIds(context, recoveries(context, all, rest, host), host, facts);
     new RebuildHost(
             context.withInventory(all.with(known)),

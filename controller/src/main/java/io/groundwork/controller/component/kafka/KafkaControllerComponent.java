@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
@@ -150,6 +151,11 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   }
 
   @Override
+  public @Nullable Gate rebuildGate(PlanContext rest, Facts own) {
+    return ZooKeeperMigration.of(rest).flatMap(each -> each.rebuildGate(own)).orElse(null);
+  }
+
+  @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
     Controllers controllers = Controllers.of(planContext).orElse(null);
     if (controllers == null) {
@@ -192,7 +198,8 @@ public final class KafkaControllerComponent implements ClusteredComponent {
 
   @Override
   public MemberRecovery recovery(Inventory inventory, PlanContext rest, Host host) {
-    return new ControllerRecovery(host, Controllers.of(rest).orElse(null));
+    return new ControllerRecovery(
+        host, Controllers.of(rest).orElse(null), MigrationState.wanted(inventory));
   }
 
   @Override

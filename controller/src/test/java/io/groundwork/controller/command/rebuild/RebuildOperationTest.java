@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(20)
 class RebuildOperationTest {
@@ -101,6 +103,21 @@ class RebuildOperationTest {
     assertThat(scenario.events(Event.Failed.class).get(0).nextStep()).contains("Run install");
     assertThat(scenario.journal.of("apply")).isEmpty();
     assertThat(keys.accepted).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void betweenStepsTheComponentsGateDecides(boolean isOpen) {
+    FakeComponent keeper = scenario.components.get("keeper");
+    keeper.migrationSteps.add(new MigrationStep("half way", Set.of("a"), List.of()));
+    Verdict verdict = isOpen ? new Verdict.Pass("fits") : new Verdict.Never("another stage");
+    keeper.rebuildGate =
+        scenario.gate("keeper", "stage", null, false, new AtomicReference<>(verdict));
+    run(NEW);
+
+    assertThat(scenario.exit()).isEqualTo(isOpen ? 0 : 3);
+    assertThat(scenario.journal.of("apply")).hasSize(isOpen ? 2 : 0);
+    assertThat(keys.accepted).hasSize(isOpen ? 1 : 0);
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataGate;
+import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
@@ -262,12 +263,22 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
       return Duration.ofSeconds(90);
     }
 
+    /**
+     * A broker that runs with ZooKeeper and is led by controllers lists all brokers that these have
+     * ever known. Only the ISRs then show that one is gone.
+     */
+    private boolean listsDeadBrokers() {
+      return brokers().metadataStore().needsBroker()
+          && brokers().all().stream()
+              .anyMatch(broker -> broker.process().stage() == MetadataStage.BRIDGED);
+    }
+
     private Verdict evaluate(PartitionStatus partitionStatus) {
       List<Integer> registered =
           partitionStatus.counted().registeredBrokers().stream()
               .filter(recovery.ownIds()::contains)
               .toList();
-      if (!registered.isEmpty()) {
+      if (!registered.isEmpty() && !listsDeadBrokers()) {
         return new Verdict.NotYet(
             "broker "
                 + registered
@@ -279,7 +290,8 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
                   !PartitionStatus.hasNoOtherInSyncReplica(partitionHealth)
                       && partitionHealth.remainingInSync() < partitionHealth.inSync());
       return counted == 0
-          ? new Verdict.Pass("not registered, and in no ISR with other brokers")
+          ? new Verdict.Pass(
+              (registered.isEmpty() ? "not registered, and " : "") + "in no ISR with other brokers")
           : new Verdict.NotYet("partitions that still have it in their ISR: " + counted);
     }
   }

@@ -55,10 +55,12 @@ public sealed interface MetadataStore {
   static MetadataStore of(PlanContext planContext, KafkaListeners listeners) {
     MigrationState state = MigrationState.of(planContext);
     boolean hasEnsemble = !planContext.inventory().with(ZooKeeper.NAME).isEmpty();
+    // A broker that is rebuilt now does not register in ZooKeeper any more.
+    boolean isLeaving = state.wanted() == MetadataStage.MIGRATING && state.hasOnlyBridgedBrokers();
     boolean isInZooKeeper =
         state.brokers().isEmpty()
             ? state.wanted().hasZooKeeperBrokers()
-            : hasEnsemble && !state.hasKraftBroker();
+            : hasEnsemble && !state.hasKraftBroker() && !isLeaving;
     if (isInZooKeeper) {
       InZooKeeper zookeeper = InZooKeeper.of(planContext);
       return state.brokers().contains(MetadataStage.BRIDGED)

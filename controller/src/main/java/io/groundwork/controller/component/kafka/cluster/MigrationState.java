@@ -83,6 +83,11 @@ public record MigrationState(
     return brokers.equals(Set.of(MetadataStage.ZOOKEEPER));
   }
 
+  /** Checks whether brokers have run, and all of them with both ZooKeeper and controllers. */
+  public boolean hasOnlyBridgedBrokers() {
+    return brokers.equals(Set.of(MetadataStage.BRIDGED));
+  }
+
   /** Checks whether a controller was last started with ZooKeeper. */
   public boolean hasMigratingController() {
     return controllers.contains(MetadataStage.MIGRATING);

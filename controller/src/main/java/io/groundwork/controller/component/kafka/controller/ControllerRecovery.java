@@ -12,6 +12,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * majority: they have everything that was committed, and it copies that from them.
  *
  * @param others the other controllers; null if there are none, or if one of them is unknown
+ * @param stage that of the inventory
  */
-public record ControllerRecovery(Host host, @Nullable Controllers others)
+public record ControllerRecovery(Host host, @Nullable Controllers others, MetadataStage stage)
     implements MemberRecovery {
 
   @Override
@@ -31,9 +33,13 @@ public record ControllerRecovery(Host host, @Nullable Controllers others)
     return Controllers.NAME;
   }
 
+  /**
+   * Needs no quorum if the inventory has the role only for the way back to ZooKeeper. A single
+   * controller is never given up: no other host shows whether the brokers still follow it.
+   */
   @Override
   public List<Gate> othersHealthyGates() {
-    return List.of(new QuorumWithoutController(host, others));
+    return stage.hasControllers() || others == null ? removalGates() : List.of();
   }
 
   @Override
@@ -43,7 +49,7 @@ public record ControllerRecovery(Host host, @Nullable Controllers others)
 
   @Override
   public List<Gate> removalGates() {
-    return othersHealthyGates();
+    return List.of(new QuorumWithoutController(host, others));
   }
 
   /** Returns the id that the other controllers know for this address. */
@@ -73,8 +79,7 @@ public record ControllerRecovery(Host host, @Nullable Controllers others)
   }
 
   /** Passes when the voters without one host have caught up and are a majority. */
-  private record QuorumWithoutController(Host without, @Nullable Controllers others)
-      implements Gate {
+  record QuorumWithoutController(Host without, @Nullable Controllers others) implements Gate {
 
     @Override
     public String name() {

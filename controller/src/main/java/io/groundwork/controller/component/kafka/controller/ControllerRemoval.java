@@ -49,7 +49,7 @@ public record ControllerRemoval(Host host, Controllers rest, int id) {
     return new MemberExit(
         Controllers.NAME,
         refusal(),
-        new ControllerRecovery(host, rest).othersHealthyGates(),
+        List.of(new ControllerRecovery.QuorumWithoutController(host, rest)),
         List.of(new VoterRemoved(rest, id)),
         Controllers.UNIT,
         "its controller would follow the others again");

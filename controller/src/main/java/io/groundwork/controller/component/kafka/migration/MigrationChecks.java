@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
@@ -20,6 +21,8 @@ import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
+import io.groundwork.controller.component.kafka.process.StorageFormat;
+import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -60,6 +63,13 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
           "the way back to ZooKeeper has begun: controllers are disabled or have left",
           "their metadata may be older than those in ZooKeeper",
           FINISH_WAY_BACK);
+    } else if (wanted == MetadataStage.MIGRATING
+        && state.brokers().contains(MetadataStage.ZOOKEEPER)
+        && hasLostController()) {
+      refuse(
+          "a controller has no data, and the metadata are not copied yet",
+          "if its machine was reinstalled, the others may count its broker as ready, and take over too early",
+          "Set kafka.metadata: zookeeper, and keep the controllers' roles. Rebuild the host if it has lost other data, too. Then run install. Afterwards you can migrate again.");
     } else if (settings.isKafka4()
         && state.hasMigratingController()
         && !state.hasZooKeeperBroker()) {
@@ -75,6 +85,13 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
     if (wanted == MetadataStage.MIGRATING) {
       brokers.reachable().forEach(this::checkId);
     }
+  }
+
+  private boolean hasLostController() {
+    return StorageFormat.hasVoter(planContext)
+        && Controllers.of(planContext).stream()
+            .flatMap(controllers -> controllers.reachable().stream())
+            .anyMatch(controller -> !StorageFormat.isFormatted(planContext, controller));
   }
 
   private void checkEncryption() {
@@ -124,6 +141,13 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
     if (begins) {
       report(
           new NoFormerMigration(brokers, MigrationRecords.of(planContext, brokers)), nodeQueries);
+    } else if (ZooKeeperMigration.isPending(state)
+        && state.wanted().usesZooKeeper()
+        && !ZooKeeper.isServing(planContext)) {
+      refuse(
+          "ZooKeeper does not run",
+          "the steps of a migration need it, and do not start it",
+          "Run 'groundwork start --only zookeeper', then install.");
     }
     if (begins || finalizes) {
       checkHealth(nodeQueries);
@@ -158,23 +182,26 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
     }
   }
 
+  /** A run that was cut short may have left a broker that still starts. The gates wait for it. */
   private void checkHealth(NodeQueries nodeQueries) {
     String action =
-        "Start or repair the brokers with the former inventory, until 'groundwork verify' passes. Then run install again.";
+        "If a broker has just started, wait. Otherwise start or repair the brokers with the former inventory, until 'groundwork verify' passes. Then run install again.";
     String why = "a migration begins and ends only with all replicas in sync";
     List<String> stopped =
-        brokers.reachable().stream()
-            .filter(each -> !each.process().isListening())
-            .map(Broker::name)
-            .toList();
+        brokers.reachable().stream().filter(each -> !isRunning(each)).map(Broker::name).toList();
     if (!stopped.isEmpty()) {
       refuse("the broker does not run on " + String.join(", ", stopped), why, action);
-      return;
+    } else if (brokers.reachable().stream().allMatch(each -> each.process().isListening())) {
+      Verdict inSync = new PartitionsInSync(brokers).check(nodeQueries);
+      if (!(inSync instanceof Verdict.Pass)) {
+        refuse(inSync.why(), why, action);
+      }
     }
-    Verdict inSync = new PartitionsInSync(brokers).check(nodeQueries);
-    if (!(inSync instanceof Verdict.Pass)) {
-      refuse(inSync.why(), why, action);
-    }
+  }
+
+  private static boolean isRunning(Broker broker) {
+    Launch launch = broker.process().launch();
+    return broker.process().isListening() || (launch != null && launch.isRunning());
   }
 
   /** Kafka 4 deletes such a value when its features are raised, and uses that of the cluster. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.migration;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.resource.KafkaControllerRetired;
 import io.groundwork.agent.resource.Resource;
@@ -36,7 +37,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -108,12 +108,25 @@ public final class ZooKeeperMigration {
     };
   }
 
-  /** Returns the gate that proves the inventory's stage, after the brokers' own. */
+  /** Returns the gate for the rebuild of a host between two stages; empty if no step is pending. */
+  public Optional<Gate> rebuildGate(Facts own) {
+    return isPending(state)
+        ? Optional.of(new RebuildStage(brokers, records, state, own))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the gate that proves the inventory's stage, after the brokers' own. While only some
+   * controllers have left ZooKeeper, the migration may or may not have ended.
+   */
   public List<Phase> proof() {
     return switch (state.wanted()) {
       case ZOOKEEPER -> List.of();
       case BRIDGED, MIGRATING -> List.of(gates(reached(Point.COPIED)));
-      case KRAFT -> List.of(gates(reached(Point.FINISHED)));
+      case KRAFT ->
+          state.isWayBackClosed() && state.hasMigratingController()
+              ? List.of()
+              : List.of(gates(reached(Point.FINISHED)));
     };
   }
 
@@ -177,10 +190,12 @@ public final class ZooKeeperMigration {
   private List<MigrationStep> wayBack() {
     List<MigrationStep> steps = new ArrayList<>();
     boolean haveCopied =
-        !state.isGoingBack()
-            && (state.hasKraftBroker() || state.brokers().equals(Set.of(MetadataStage.BRIDGED)));
+        !state.isGoingBack() && (state.hasKraftBroker() || state.hasOnlyBridgedBrokers());
     if (haveCopied) {
       List<Phase> phases = new ArrayList<>(controllerPhases());
+      if (state.hasKraftBroker()) {
+        phases.add(gates(reached(Point.COPIED)));
+      }
       phases.addAll(restart(brokers.in(MetadataStage.BRIDGED, new InControllers(controllers))));
       steps.add(compared("the brokers return to ZooKeeper, still led by the controllers", phases));
     }

@@ -134,7 +134,8 @@ public record StorageFormat(String clusterId, String firstControllers) {
         && !hasVoter(planContext);
   }
 
-  private static boolean hasVoter(PlanContext planContext) {
+  /** Checks whether a controller has been a voter. The first ones are all formatted by then. */
+  public static boolean hasVoter(PlanContext planContext) {
     return planContext.inventory().with(Controllers.NAME).stream()
         .anyMatch(host -> facts(planContext, host).files().containsKey(VOTER));
   }

@@ -16,6 +16,8 @@ import io.groundwork.controller.component.ServiceUnit;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -95,6 +97,34 @@ class MigrationGatesTest {
   }
 
   @Test
+  void aBrokerThatAKilledRunHasJustStartedIsLeftToTheGates() {
+    lab.want("migrating")
+        .cluster
+        .facts("node2")
+        .withoutListeners()
+        .directory("/sys/fs/cgroup/system.slice/" + Broker.UNIT);
+
+    assertThat(refusedEdits()).isEmpty();
+    assertThat(
+            phases().stream()
+                .takeWhile(phase -> !phase.component().equals(Controllers.NAME))
+                .toList())
+        .last()
+        .satisfies(
+            phase -> assertThat(phase.gates()).hasAtLeastOneElementOfType(PartitionsInSync.class));
+  }
+
+  @Test
+  void theWayBackDoesNotBeginWithoutZooKeeper() {
+    lab.install("migrating").want("zookeeper");
+    assertThat(refusedEdits()).isEmpty();
+
+    lab.cluster.hosts().forEach(host -> lab.cluster.facts(host).withoutListeners());
+
+    assertThat(refusedEdits()).containsExactly("ZooKeeper does not run");
+  }
+
+  @Test
   void aMinimumThatKafka4WouldDropIsRefused() {
     settings = List.of(new Answer.Setting("min.insync.replicas", "3", Answer.Setting.Source.NODE));
     lab.want("migrating");
@@ -127,6 +157,24 @@ class MigrationGatesTest {
 
     log.put(Log.STATE, "NONE");
     assertThat(check(gate)).isInstanceOf(Verdict.Never.class);
+  }
+
+  @Test
+  void noBrokerReturnsToAZooKeeperThatTheControllersNoLongerWrite() {
+    lab.install("migrating").want("zookeeper");
+    log.putAll(Map.of(Log.STATE, "COPIED", Log.LAST_CHANGE, "700"));
+    Gate copied =
+        gate(
+            phases().stream()
+                .takeWhile(
+                    phase ->
+                        !phase.resourcesByHost().values().toString().contains(Broker.PROPERTIES))
+                .toList(),
+            "metadata in controllers and ZooKeeper");
+    assertThat(copied.check(queries).why()).contains("do not write to ZooKeeper");
+
+    log.put(Log.STATE, "FINISHED");
+    assertThat(copied.check(queries)).isInstanceOf(Verdict.Never.class);
   }
 
   @Test

@@ -117,11 +117,30 @@ final class SimulatedMigration {
 
   /** Applies what follows the steps in an install, and returns the number of changes. */
   int finish() {
-    return apply(
-        Stream.of(Controllers.NAME, Broker.NAME)
-            .flatMap(name -> cluster.phases(name).stream())
+    return apply(finalPhases().toList(), Integer.MAX_VALUE);
+  }
+
+  /** Replaces a machine by an empty one. */
+  void lose(String host) {
+    cluster.reinstall(host);
+    files.keySet().removeIf(key -> key.startsWith(host));
+    started.keySet().removeIf(key -> key.startsWith(host));
+    applied.removeIf(key -> key.startsWith(host));
+  }
+
+  /** Gives one host the inventory's stage, without any steps. */
+  void rebuild(String host) {
+    apply(
+        finalPhases()
+            .map(
+                phase ->
+                    phase.with(Map.of(host, phase.resourcesByHost().getOrDefault(host, List.of()))))
             .toList(),
         Integer.MAX_VALUE);
+  }
+
+  private Stream<Phase> finalPhases() {
+    return Stream.of(Controllers.NAME, Broker.NAME).flatMap(name -> cluster.phases(name).stream());
   }
 
   /** Returns the files that the running processes were started with, by host and unit. */
