@@ -42,57 +42,6 @@ class KubernetesClusterIT {
 
   private static final String WORKER = "node4";
 
-  /** A pod that runs on the worker as long as it can. */
-  private static final String GUEST =
-      """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: guest, namespace: default}
-      spec:
-        selector: {matchLabels: {app: guest}}
-        template:
-          metadata: {labels: {app: guest}}
-          spec:
-            terminationGracePeriodSeconds: 1
-            containers: [{name: guest, image: "zookeeper:@version@", command: [sleep, infinity]}]
-            affinity:
-              nodeAffinity:
-                preferredDuringSchedulingIgnoredDuringExecution:
-                  - weight: 100
-                    preference:
-                      matchExpressions:
-                        - {key: kubernetes.io/hostname, operator: In, values: [node4]}
-      """;
-
-  /** Two obstacles to a drain of node2: a pod without a controller, and one with a budget. */
-  private static final String OBSTACLES =
-      """
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: bare, namespace: default}
-      spec:
-        nodeName: node2
-        terminationGracePeriodSeconds: 1
-        containers: [{name: bare, image: "zookeeper:@version@", command: [sleep, infinity]}]
-      ---
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: protected, namespace: default}
-      spec:
-        selector: {matchLabels: {app: protected}}
-        template:
-          metadata: {labels: {app: protected}}
-          spec:
-            nodeSelector: {kubernetes.io/hostname: node2}
-            terminationGracePeriodSeconds: 1
-            containers: [{name: guest, image: "zookeeper:@version@", command: [sleep, infinity]}]
-      ---
-      apiVersion: policy/v1
-      kind: PodDisruptionBudget
-      metadata: {name: protected, namespace: default}
-      spec: {minAvailable: 1, selector: {matchLabels: {app: protected}}}
-      """;
-
   private final Lab lab;
   private Path kubeconfig = Path.of("");
   private KubernetesTools tools = new KubernetesTools(kubeconfig, kubeconfig);
@@ -236,7 +185,8 @@ class KubernetesClusterIT {
 
     String version = inventory().get("/components/kubernetes-zookeeper/version");
     Path guest =
-        Files.writeString(directory.resolve("guest.yaml"), GUEST.replace("@version@", version));
+        Files.writeString(
+            directory.resolve("guest.yaml"), UserPods.GUEST.replace("@version@", version));
     tools.run("apply", "--filename=" + guest);
     tools.run("rollout", "status", "deployment/guest", "--timeout=2m");
     assertThat(tools.list("pods", "{.metadata.name} {.spec.nodeName}"))
@@ -255,7 +205,8 @@ class KubernetesClusterIT {
       throws IOException, InterruptedException {
     String version = inventory().get("/components/kubernetes-zookeeper/version");
     Path obstacles =
-        Files.writeString(directory.resolve("pods.yaml"), OBSTACLES.replace("@version@", version));
+        Files.writeString(
+            directory.resolve("pods.yaml"), UserPods.OBSTACLES.replace("@version@", version));
     tools.run("apply", "--filename=" + obstacles);
     tools.run("rollout", "status", "deployment/protected", "--timeout=2m");
     String bootId = "cat /proc/sys/kernel/random/boot_id";
