@@ -1,8 +1,7 @@
 package io.groundwork.controller.component.kafka.partitions;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.Answer.PartitionReplicas;
-import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.component.NodeChanges;
@@ -63,11 +62,16 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
   @Override
   public Verdict run(NodeChanges nodeChanges) {
     try {
+      // Not the assignments: they count the last known replica of an offline partition as in sync.
+      Answer.Layout layout =
+          UnreadableException.expect(
+              Answer.Layout.class,
+              nodeChanges.ask(
+                  brokers.queryHost(),
+                  new KafkaQuery.Layout(brokers.endpoints(), List.of(), MILLIS)));
       return elect(
-          PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeChanges)
-              .partitions()
-              .stream()
-              .filter(each -> each.inSync().isEmpty())
+          layout.partitions().stream()
+              .filter(each -> each.leader() < 0 && each.replicas().stream().anyMatch(ids::contains))
               .toList(),
           nodeChanges);
     } catch (UnreadableException e) {
@@ -75,7 +79,7 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
     }
   }
 
-  private Verdict elect(List<PartitionReplicas> offline, NodeChanges nodeChanges) {
+  private Verdict elect(List<PartitionLayout> offline, NodeChanges nodeChanges) {
     if (offline.isEmpty()) {
       return new Verdict.Pass("no partition of the brokers " + ids + " is offline");
     }
