@@ -5,10 +5,10 @@ import io.groundwork.agent.node.UnitState;
 /** A state of a running Kafka process or cluster, which the probe changes. */
 public sealed interface KafkaResource extends Resource
     permits KafkaAccounts, KafkaCertificate, KafkaClusterSettings, KafkaQuotas, KafkaTopics {
-  /** Stands in the drift for a value that the brokers did not report. */
+  /** The text that a plan shows for a value that the brokers did not report. */
   String UNANSWERED = "unknown, the cluster did not answer";
 
-  /** Returns what stands there while the broker does not run; empty before its installation. */
+  /** Returns the text for a value of a stopped broker; empty if the broker is not installed. */
   static String unknown(UnitState broker) {
     return broker.load().equals("loaded") ? "unknown until the broker runs" : "";
   }
