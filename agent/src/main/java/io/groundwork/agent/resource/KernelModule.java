@@ -14,8 +14,10 @@ import java.util.List;
  * module needs neither.
  *
  * @param name for example overlay or br_netfilter
+ * @param wasAbsent whether the run found it not loaded. A package may have loaded it since:
+ *     containerd's unit loads overlay as soon as it is installed
  */
-public record KernelModule(String name) implements Resource {
+public record KernelModule(String name, boolean wasAbsent) implements Resource {
   static final String NOT_LOADED = "not loaded";
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final int MOST = 1 << 16;
@@ -51,7 +53,7 @@ public record KernelModule(String name) implements Resource {
   public void apply(Node node, Drift drift) throws IOException {
     boolean live = isLive(node);
     if (stored(node).isEmpty() && (!live || isLoadable(node))) {
-      SavedState.saveIfAbsent(node, record(), live ? "loaded" : NOT_LOADED);
+      SavedState.saveIfAbsent(node, record(), live && !wasAbsent ? "loaded" : NOT_LOADED);
     }
     if (!live) {
       load(node);
@@ -138,7 +140,7 @@ public record KernelModule(String name) implements Resource {
     }
 
     private KernelModule put() {
-      return new KernelModule(name);
+      return new KernelModule(name, false);
     }
 
     private File.Reverted file() {

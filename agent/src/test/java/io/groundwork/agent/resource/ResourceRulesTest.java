@@ -108,7 +108,7 @@ class ResourceRulesTest {
         new ProgramLinks("/opt/tool/1.0", "/usr/local/bin", List.of()),
         new ProgramFile(
             "/opt/kubelet/1.29.6", "kubelet", true, "kubelet", "sha512", Tarball.sha512(PLAIN), 4),
-        new KernelModule("br_netfilter"),
+        new KernelModule("br_netfilter", true),
         new SwapOff("Kubernetes wants none"),
         new FileBackup("/etc/containerd/config.toml", "Written by Groundwork"),
         new FileBackup("/etc/own.conf", ""),

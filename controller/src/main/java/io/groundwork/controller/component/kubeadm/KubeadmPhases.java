@@ -76,7 +76,7 @@ final class KubeadmPhases {
     List<Resource> work = new ArrayList<>();
     for (String module : KernelRequirements.MODULES) {
       if (!kubeNode.accepts(KernelRequirements.module(module))) {
-        work.add(new KernelModule(module));
+        work.add(new KernelModule(module, !kubeNode.hasModule(module)));
       }
     }
     KernelRequirements.sysctls(kubeNode.host())

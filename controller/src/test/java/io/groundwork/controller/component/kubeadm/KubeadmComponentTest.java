@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.NodeRequirement;
+import io.groundwork.agent.resource.KernelModule;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -98,6 +99,13 @@ class KubeadmComponentTest {
         .contains("E w1 product-uuid-unique: product_uuid 4c4c4544-0000 is shared by cp1, w1")
         .contains("E cp1 mac-unique: MAC address 52:54:00:00:00:01 is shared by cp1, w1")
         .hasSize(4);
+  }
+
+  @Test
+  void aModuleKnowsWhetherItWasLoadedBeforeThePackages() {
+    cluster.facts("w1").fileSystems("ext4", "overlay");
+    assertThat(cluster.resources("kubeadm", "w1"))
+        .contains(new KernelModule("overlay", false), new KernelModule("br_netfilter", true));
   }
 
   @Test
