@@ -7,8 +7,6 @@ import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
-import java.util.ServiceLoader.Provider;
 
 /** Checks that a host has enough disk space for everything that will be unpacked there. */
 public final class DiskSpaceCheck {
@@ -21,8 +19,7 @@ public final class DiskSpaceCheck {
 
   /** Adds a finding for each host on which archives will be unpacked. */
   public static void check(PlanContext planContext, Findings findings) {
-    List<Component> components =
-        ServiceLoader.load(Component.class).stream().map(Provider::get).toList();
+    List<Component> components = Components.of(planContext.inventory());
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().get(host.name());
       if (facts != null) {

@@ -5,29 +5,81 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.controller.platform.ProgramRequirements;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
-/**
- * Holds everything that a component may use for planning: inventory, facts and archives.
- *
- * @param facts by host name; a host that does not take part in this run is missing, because it or
- *     another member of its cluster could not be reached
- * @param archives the resolved tarballs, by their location as written in the settings
- * @param unreachable names of hosts that could not be reached, although the run reads or changes
- *     their clusters; they still count as members, but only their inventory entry is known
- */
-public record PlanContext(
-    Inventory inventory,
-    Map<String, Facts> facts,
-    Map<String, ArchiveFile> archives,
-    Set<String> unreachable) {
+/** Holds everything that a component may use for planning: inventory, facts and archives. */
+public final class PlanContext {
+  private final Inventory inventory;
+  private final Map<String, Facts> facts;
+  private final Map<String, ArchiveFile> archives;
+  private final Set<String> unreachable;
+  private final Map<Function<PlanContext, ?>, Object> results = new ConcurrentHashMap<>();
+
+  /** Creates a context. It copies the collections, so that kept results stay true. */
+  public PlanContext(
+      Inventory inventory,
+      Map<String, Facts> facts,
+      Map<String, ArchiveFile> archives,
+      Set<String> unreachable) {
+    this.inventory = inventory;
+    this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
+    this.archives = Collections.unmodifiableMap(new LinkedHashMap<>(archives));
+    this.unreachable = Collections.unmodifiableSet(new LinkedHashSet<>(unreachable));
+  }
 
   /** Creates a context without unreachable hosts: hosts without facts do not take part. */
   public PlanContext(
       Inventory inventory, Map<String, Facts> facts, Map<String, ArchiveFile> archives) {
     this(inventory, facts, archives, Set.of());
+  }
+
+  public Inventory inventory() {
+    return inventory;
+  }
+
+  /**
+   * Returns the facts by host name. A host that does not take part in this run is missing, because
+   * it or another member of its cluster could not be reached.
+   */
+  public Map<String, Facts> facts() {
+    return facts;
+  }
+
+  /** Returns the resolved tarballs, by their location as written in the settings. */
+  public Map<String, ArchiveFile> archives() {
+    return archives;
+  }
+
+  /**
+   * Returns the names of hosts that could not be reached, although the run reads or changes their
+   * clusters. They still count as members, but only their inventory entry is known.
+   */
+  public Set<String> unreachable() {
+    return unreachable;
+  }
+
+  /**
+   * Returns the result of a function, which is computed once for this context. It is meant for
+   * descriptions of a whole cluster, which the checks and files of every host ask for.
+   *
+   * @param function a constant, because it is the key of the result; the result must be immutable
+   */
+  @SuppressWarnings("unchecked")
+  public <T> T once(Function<PlanContext, T> function) {
+    Object result = results.get(function);
+    if (result == null) {
+      // Not computeIfAbsent: one result may need another.
+      result = function.apply(this);
+      results.put(function, result);
+    }
+    return (T) result;
   }
 
   /**

@@ -3,23 +3,16 @@ package io.groundwork.controller.component;
 import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
-import java.util.List;
-import java.util.ServiceLoader;
-import java.util.ServiceLoader.Provider;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds ports that two components of a host would use. */
 public final class PortConflict {
-  private static final Function<Inventory, List<Component>> COMPONENTS =
-      inventory -> ServiceLoader.load(Component.class).stream().map(Provider::get).toList();
-
   private PortConflict() {}
 
   /** Returns the problem if another component of the host needs the port, or null. */
   public static @Nullable Violation check(
       Inventory inventory, Host host, String component, int port) {
-    return inventory.once(COMPONENTS).stream()
+    return Components.of(inventory).stream()
         .filter(c -> !c.schema().name().equals(component) && host.has(c.schema().name()))
         .flatMap(c -> c.requirements(inventory, host).ports().stream())
         .filter(other -> other.first() <= port && port <= other.last())

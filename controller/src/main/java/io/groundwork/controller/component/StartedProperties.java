@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -41,8 +42,8 @@ public record StartedProperties(boolean exists, Map<String, String> values) {
             .map(each -> each.getValue().content())
             .toList();
     Map<String, String> values = new TreeMap<>();
-    texts.forEach(text -> values.putAll(parse(text)));
-    return new StartedProperties(!texts.isEmpty(), values);
+    texts.stream().filter(text -> !text.isEmpty()).forEach(text -> values.putAll(parse(text)));
+    return new StartedProperties(!texts.isEmpty(), Collections.unmodifiableMap(values));
   }
 
   /** Returns a value; null if the file did not set it. */

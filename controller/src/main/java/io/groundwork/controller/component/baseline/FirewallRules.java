@@ -1,12 +1,11 @@
 package io.groundwork.controller.component.baseline;
 
-import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.inventory.Host;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.TreeSet;
 
 /** Collects the firewall rules that a host's components need, one for each client address. */
@@ -17,8 +16,7 @@ final class FirewallRules {
   /** Returns the rules in the format of the firewall resource: {@code 9092/tcp 10.77.0.11}. */
   static List<String> of(PlanContext planContext, Host host) {
     TreeSet<String> all = new TreeSet<>();
-    ServiceLoader.load(Component.class).stream()
-        .map(ServiceLoader.Provider::get)
+    Components.of(planContext.inventory()).stream()
         .filter(c -> host.has(c.schema().name()))
         .flatMap(c -> c.requirements(planContext.inventory(), host).ports().stream())
         .forEach(o -> from(planContext, host, o).forEach(who -> all.add(o.ports() + " " + who)));

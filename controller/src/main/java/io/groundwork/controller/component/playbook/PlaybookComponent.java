@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 
 /**
  * Applies the user's playbooks. Their entries become the same resources that other components have,
@@ -126,7 +126,7 @@ public final class PlaybookComponent implements Component {
   /** What the other components manage, by host and place. */
   private static Map<String, Map<String, Managed>> managed(PlanContext planContext) {
     Map<String, Map<String, Managed>> managed = new LinkedHashMap<>();
-    for (Component component : ServiceLoader.load(Component.class)) {
+    for (Component component : Components.of(planContext.inventory())) {
       String name = component.schema().name();
       if (name.equals(NAME) || planContext.hostsWith(name).isEmpty()) {
         continue;

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +34,17 @@ public record Brokers(
     String queryHost,
     BrokerSet unreachable,
     TopicDefaults topics) {
+  private static final Function<PlanContext, Optional<Brokers>> READ = Brokers::read;
 
   /**
    * Returns the cluster of a plan context. Empty if a broker, ZooKeeper member or controller does
    * not take part in the run, if a broker's id is unknown, or if no broker's host can be reached.
    */
   public static Optional<Brokers> of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static Optional<Brokers> read(PlanContext planContext) {
     return of(planContext, KafkaListeners.of(planContext));
   }
 

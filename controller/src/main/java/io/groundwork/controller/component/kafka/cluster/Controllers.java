@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,8 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
 
   public static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
   public static final String VOTERS = "controller.quorum.voters";
+
+  private static final Function<PlanContext, Optional<Controllers>> READ = Controllers::read;
 
   /**
    * One controller.
@@ -117,6 +120,10 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
    * in the run or has no known id, or if none can be reached.
    */
   public static Optional<Controllers> of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static Optional<Controllers> read(PlanContext planContext) {
     return of(planContext, KafkaListeners.of(planContext));
   }
 

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +47,14 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
           ENCRYPTED_CONTROLLER,
           "SSL");
 
+  private static final Function<PlanContext, KafkaListeners> READ = KafkaListeners::read;
+
   /** Returns the listeners of a cluster, as its inventory and its running members say. */
   public static KafkaListeners of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static KafkaListeners read(PlanContext planContext) {
     EncryptionStage wanted = SecuritySettings.wanted(planContext.inventory());
     Set<EncryptionStage> members = EnumSet.noneOf(EncryptionStage.class);
     for (Host host : planContext.inventory().hosts().values()) {

@@ -5,8 +5,10 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceUnit;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +27,14 @@ public record MigrationState(
     Set<MetadataStage> controllers,
     boolean hasControllerData,
     boolean isControllerDisabled) {
+  private static final Function<PlanContext, MigrationState> READ = MigrationState::read;
 
   /** Reads the state from the facts of the hosts that take part in the run. */
   public static MigrationState of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static MigrationState read(PlanContext planContext) {
     Set<MetadataStage> controllers = EnumSet.noneOf(MetadataStage.class);
     boolean hasData = false;
     boolean isDisabled = false;
@@ -53,7 +60,11 @@ public record MigrationState(
       }
     }
     return new MigrationState(
-        wanted(planContext.inventory()), brokers, controllers, hasData, isDisabled);
+        wanted(planContext.inventory()),
+        Collections.unmodifiableSet(brokers),
+        Collections.unmodifiableSet(controllers),
+        hasData,
+        isDisabled);
   }
 
   /** Returns the stage that an inventory asks for. */

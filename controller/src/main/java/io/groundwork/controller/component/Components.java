@@ -1,0 +1,22 @@
+package io.groundwork.controller.component;
+
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** Finds all components, for checks that concern several of them. */
+public final class Components {
+  private static final Function<Inventory, List<Component>> LOAD = Components::load;
+
+  private Components() {}
+
+  /** Returns the components. They are loaded once for an inventory, whose files they may keep. */
+  public static List<Component> of(Inventory inventory) {
+    return inventory.once(LOAD);
+  }
+
+  private static List<Component> load(Inventory unused) {
+    return ServiceLoader.load(Component.class).stream().map(ServiceLoader.Provider::get).toList();
+  }
+}
