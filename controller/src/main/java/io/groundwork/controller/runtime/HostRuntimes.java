@@ -34,6 +34,7 @@ public final class HostRuntimes implements RuntimeProvider {
   private final RuntimeJdks jdks;
   private final RuntimeCache cache;
   private @Nullable Candidate own;
+  private @Nullable AgentRuntime ownRuntime;
 
   /**
    * A JDK from which a runtime could be made.
@@ -64,8 +65,16 @@ public final class HostRuntimes implements RuntimeProvider {
     if (spec != null) {
       return cache.find(jdks.home(jdks.resolve(spec)));
     }
-    ReleaseRuntime release = cache.release();
-    return release != null ? release.runtime() : cache.find(ownJdk);
+    return ownRuntime();
+  }
+
+  /** Returns the runtime of Groundwork's own JDK; null if it is not built yet. */
+  private synchronized @Nullable AgentRuntime ownRuntime() {
+    if (ownRuntime == null) {
+      ReleaseRuntime release = cache.release();
+      ownRuntime = release != null ? release.runtime() : cache.find(ownJdk);
+    }
+    return ownRuntime;
   }
 
   @Override

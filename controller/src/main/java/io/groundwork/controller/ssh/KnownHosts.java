@@ -84,7 +84,7 @@ final class KnownHosts {
 
   private void add(List<Entry> entries, int number, String line, String place) {
     StringTokenizer words = new StringTokenizer(line, " \t\r");
-    if (words.countTokens() < 3 || line.startsWith("#")) {
+    if (!words.hasMoreTokens() || line.startsWith("#")) {
       return;
     }
     String first = words.nextToken();
@@ -100,7 +100,8 @@ final class KnownHosts {
       }
       first = words.nextToken();
     }
-    if (HostPattern.matches(first, place)) {
+    // In this order, because counting reads the long key, and most lines are about other hosts.
+    if (HostPattern.matches(first, place) && words.countTokens() >= 2) {
       entries.add(
           new Entry(file, number, marker, new HostKey(words.nextToken(), words.nextToken())));
     }

@@ -52,8 +52,8 @@ final class SshAlgorithms extends ConfigImpl {
 
   /** Sets up the providers that sshj needs for keys. Calling it again has no effect. */
   static synchronized void registerProviders() {
-    // Bouncy Castle is not needed: the JDK has X25519, Ed25519 and AES-GCM since version 15, and
-    // loading another provider takes 100 ms.
+    // Bouncy Castle's provider is not needed: the JDK has X25519, Ed25519 and AES-GCM since version
+    // 15, and loading another provider takes 100 ms.
     SecurityUtils.setRegisterBouncyCastle(false);
     Security.addProvider(new EcdsaAlias());
   }
@@ -93,7 +93,8 @@ final class SshAlgorithms extends ConfigImpl {
 
   static List<Named<KeyAlgorithm>> plainKeys() {
     return List.of(
-        KeyAlgorithms.EdDSA25519(),
+        new KeyAlgorithms.Factory(
+            Ed25519Signature.NAME, new Ed25519Signature.Factory(), KeyType.ED25519),
         KeyAlgorithms.ECDSASHANistp256(),
         KeyAlgorithms.ECDSASHANistp384(),
         KeyAlgorithms.ECDSASHANistp521(),

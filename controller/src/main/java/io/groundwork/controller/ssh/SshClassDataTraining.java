@@ -15,6 +15,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.common.Buffer;
 
 /**
  * Runs the computations of an SSH handshake without a connection, so that the launcher can create a
@@ -25,11 +26,12 @@ public final class SshClassDataTraining {
 
   private SshClassDataTraining() {}
 
-  public static void main(String[] arguments) throws GeneralSecurityException {
+  public static void main(String[] arguments)
+      throws GeneralSecurityException, Buffer.BufferException {
     new SSHClient(new SshAlgorithms());
     agree("X25519", "X25519");
     agree("EC", "ECDH");
-    sign("Ed25519", "Ed25519");
+    signEd25519();
     sign("EC", "SHA256withECDSA");
     sign("RSA", "SHA512withRSA");
     encrypt();
@@ -62,6 +64,17 @@ public final class SshClassDataTraining {
       throw new GeneralSecurityException(algorithm + " does not verify what it signed");
     }
     HostKey.of(pair.getPublic()).fingerprint();
+  }
+
+  private static void signEd25519() throws GeneralSecurityException, Buffer.BufferException {
+    KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+    byte[] signed = new Identity.KeyFile(pair.getPrivate()).sign(Ed25519Signature.NAME, DATA);
+    Ed25519Signature signature = new Ed25519Signature();
+    signature.initVerify(new Buffer.PlainBuffer().putPublicKey(pair.getPublic()).readPublicKey());
+    signature.update(DATA);
+    if (!signature.verify(signed)) {
+      throw new GeneralSecurityException("Ed25519 does not verify what it signed");
+    }
   }
 
   private static void encrypt() throws GeneralSecurityException {
