@@ -17,8 +17,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
@@ -30,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
  * unused port on loopback.
  */
 final class ProbeClassDataTraining {
-  private static final int SHORT_MILLIS = 1500;
+  private static final int SHORT_MILLIS = 3000;
 
   static void run() throws IOException {
     String nobody = "127.0.0.1:" + closedPort();
@@ -43,9 +45,16 @@ final class ProbeClassDataTraining {
             new KafkaQuery.Registry(nobody, SHORT_MILLIS),
             new KafkaQuery.Quorum(nobody, SHORT_MILLIS),
             new KafkaQuery.RoundTrip(Map.of("0", nobody), 1, SHORT_MILLIS));
+    // At the same time, because each waits for its timeout.
+    List<CompletableFuture<Answer>> answers = new ArrayList<>();
     for (NodeQuery each : asked) {
-      Answer answer = queryDispatcher.answer(travel(each, NodeQuery.class));
-      System.err.println(travel(answer, Answer.class));
+      NodeQuery query = travel(each, NodeQuery.class);
+      answers.add(
+          CompletableFuture.supplyAsync(
+              () -> queryDispatcher.answer(query), task -> new Thread(task).start()));
+    }
+    for (CompletableFuture<Answer> answer : answers) {
+      System.err.println(travel(answer.join(), Answer.class));
     }
     System.err.println(travel(new Answer.Tree(Map.of("/", "")), Answer.class));
     System.err.println(travel(new Answer.Text(""), Answer.class));

@@ -18,21 +18,30 @@ import java.util.zip.ZipFile;
  * JVM, so that they are mapped instead of parsed at every start.
  */
 final class ClassDataArchive {
-  // Logging goes to stderr, because the JVM prints warnings to stdout, which carries the frames. A
-  // small heap with the serial collector starts fastest. The archive is valid only for these heap
-  // options.
+  // Logging goes to stderr, because the JVM prints warnings to stdout, which carries the frames.
+  // The
+  // archive is valid only for these heap options.
   private static final List<String> OPTIONS =
       List.of(
           "-Xlog:disable",
           "-Xlog:all=error:stderr",
           "-Xshare:auto",
-          "-XX:+UseSerialGC",
+          // Java 17 maps the archive's objects (strings, the module graph) only with this
+          // collector.
+          "-XX:+UseG1GC",
+          "-XX:ParallelGCThreads=1",
           "-XX:-UsePerfData",
           // Mapping the archive at its original address avoids relocating it.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
           // Most agents live for a second, of which compiling took a quarter without paying off.
           "-XX:CompileThresholdScaling=20",
+          // Except for digests, which are slow until the optimizing compiler has seen their
+          // callers.
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01",
+          // Java 17 would generate a class for each accessor that is called 15 times.
+          "-Dsun.reflect.inflationThreshold=1000",
           "-Xms24m",
           "-Xmx256m",
           "-Xss512k",
@@ -129,9 +138,6 @@ final class ClassDataArchive {
             "-Xshare:dump",
             "-XX:SharedClassListFile=classes.list",
             "-XX:SharedArchiveFile=" + archive);
-    // Only G1 can write objects (strings, the module graph) to an archive. All collectors can read
-    // them.
-    command.set(command.indexOf("-XX:+UseSerialGC"), "-XX:+UseG1GC");
     JdkTools.run(directory, command);
   }
 

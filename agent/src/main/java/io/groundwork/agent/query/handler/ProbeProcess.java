@@ -96,9 +96,12 @@ final class ProbeProcess implements AutoCloseable {
       if (Files.isRegularFile(directory.resolve(ARCHIVE))) {
         command.add("-XX:SharedArchiveFile=" + ARCHIVE);
       }
-      // The probe lives for seconds. So it uses the simplest garbage collector, only the fast
-      // compiler, and just enough heap to list 100,000 partitions.
-      command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m"));
+      // The probe lives for seconds. So it uses only the fast compiler, and that late, and
+      // just enough heap to list 100,000 partitions.
+      command.addAll(
+          List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-Xmx384m"));
+      // Java 17 maps the archive's objects only with this collector.
+      command.addAll(List.of("-XX:+UseG1GC", "-XX:ParallelGCThreads=1"));
       command.add("-XX:-UsePerfData");
       // Since Java 18, reflection would otherwise create method handles, which does not pay off for
       // few calls.
