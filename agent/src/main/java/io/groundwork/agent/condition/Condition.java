@@ -1,5 +1,6 @@
 package io.groundwork.agent.condition;
 
+import io.groundwork.agent.facts.Facts;
 import java.util.List;
 import java.util.Map;
 
@@ -26,6 +27,7 @@ import java.util.Map;
  * @param clients open connections to services of this node
  * @param libraries the shared libraries
  * @param hardening security settings that affect Groundwork
+ * @param mounts the mounted file systems, with their free inodes
  */
 public record Condition(
     Lookup ownLookup,
@@ -45,7 +47,8 @@ public record Condition(
     PacketFilter packetFilter,
     List<Client> clients,
     Libraries libraries,
-    Hardening hardening) {
+    Hardening hardening,
+    List<Facts.Mount> mounts) {
 
   /**
    * The shared libraries that programs can load.

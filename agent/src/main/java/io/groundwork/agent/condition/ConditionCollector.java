@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.DirectoryContent;
 import io.groundwork.agent.condition.Condition.Lookup;
 import io.groundwork.agent.condition.Condition.Speed;
+import io.groundwork.agent.facts.FactsCollector;
 import io.groundwork.agent.facts.ProcFiles;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
@@ -91,7 +92,8 @@ public final class ConditionCollector {
         seen.packetFilter(),
         seen.clients(),
         seen.libraries(),
-        seen.hardening());
+        seen.hardening(),
+        seen.mounts());
   }
 
   /** Collects everything except name lookups. */
@@ -122,7 +124,8 @@ public final class ConditionCollector {
         installedFirewalls.filter(new LiveView(root, commands)),
         new IncomingConnections(procFiles).all(),
         SharedLibraries.collect(procFiles, commands),
-        new HardeningDetector(procFiles).detect());
+        new HardeningDetector(procFiles).detect(),
+        new FactsCollector(root, commands).mounts());
   }
 
   private String libc() {

@@ -46,6 +46,12 @@ public record Facts(
     long clockMillis,
     @Json(omitted = true) List<FormerMember> former) {
 
+  /**
+   * Among the requested paths, requests the free inodes of the mounts. Counting them starts a
+   * process, so only reports ask for it.
+   */
+  public static final String INODES = "inodes";
+
   /** Creates the facts of a node without members from another installation. */
   public Facts(
       String hostname,
@@ -143,6 +149,8 @@ public record Facts(
   /**
    * A mounted file system. Sizes are in bytes, and -1 for network file systems, which are not
    * queried.
+   *
+   * @param freeInodes -1 if they were not counted
    */
   public record Mount(
       String path,

@@ -38,8 +38,11 @@ public final class FactsCollector {
 
   /** Gathers all facts, including the requested paths. */
   public Facts collect(List<String> evidence) throws IOException {
+    List<String> paths = new ArrayList<>(evidence);
     Mounts mounts = new Mounts(procFiles, commands);
-    mounts.begin();
+    if (paths.remove(Facts.INODES)) {
+      mounts.countInodes();
+    }
     SystemdVersion systemd = new SystemdVersion(procFiles, commands);
     List<Facts.Listener> listeners = listeners();
     return new Facts(
@@ -55,8 +58,15 @@ public final class FactsCollector {
         mounts.all(),
         listeners,
         new TraitsCollector(procFiles).collect(),
-        new PathEvidence(procFiles.resolve("/"), view, commands).of(evidence),
+        new PathEvidence(procFiles.resolve("/"), view, commands).of(paths),
         System.currentTimeMillis());
+  }
+
+  /** Returns the mounted file systems, with their free inodes. */
+  public List<Facts.Mount> mounts() {
+    Mounts mounts = new Mounts(procFiles, commands);
+    mounts.countInodes();
+    return mounts.all();
   }
 
   /** Returns the sockets that are listening now. */

@@ -11,12 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the mounted file systems that are relevant for space. Network file systems are listed
  * without their sizes, since a query would block if the server is down. Java cannot count inodes,
- * so one stat(1) process queries them for all file systems in the background.
+ * so one stat(1) process counts them for all file systems.
  */
 final class Mounts {
   private static final Duration LIMIT = Duration.ofSeconds(3);
@@ -46,16 +45,15 @@ final class Mounts {
   private final CommandRunner commands;
   private final Map<String, List<String>> fields = new LinkedHashMap<>();
   private final List<String> local = new ArrayList<>();
-  private @Nullable Thread asking;
-  private volatile List<String> inodes = List.of();
+  private List<String> inodes = List.of();
 
   Mounts(ProcFiles procFiles, CommandRunner commands) {
     this.procFiles = procFiles;
     this.commands = commands;
+    readTable();
   }
 
-  /** Reads the mount table and starts the query for inodes. */
-  void begin() {
+  private void readTable() {
     for (String line : procFiles.lines("/proc/self/mountinfo")) {
       List<String> words = ProcFiles.words(line);
       int dash = words.indexOf("-");
@@ -74,12 +72,6 @@ final class Mounts {
             local.add(path);
           }
         });
-    if (!local.isEmpty()) {
-      Thread thread = new Thread(this::askInodes, "inodes");
-      thread.setDaemon(true);
-      thread.start();
-      asking = thread;
-    }
   }
 
   /** Any file system on a disk counts, except the read-only images of snaps and the like. */
@@ -96,7 +88,11 @@ final class Mounts {
     return type.startsWith("fuse") && !path.matches("/(proc|sys|run)/.*");
   }
 
-  private void askInodes() {
+  /** Adds the free inodes to the mounts. */
+  void countInodes() {
+    if (local.isEmpty()) {
+      return;
+    }
     List<String> argv = new ArrayList<>(List.of("stat", "-f", "-c", "%d", "--"));
     local.forEach(path -> argv.add(procFiles.resolve(path).toString()));
     try {
@@ -111,23 +107,10 @@ final class Mounts {
     }
   }
 
-  List<Facts.Mount> all() throws IOException {
-    join();
+  List<Facts.Mount> all() {
     List<Facts.Mount> mounts = new ArrayList<>();
     fields.forEach((path, words) -> mounts.add(mount(path, words)));
     return mounts;
-  }
-
-  private void join() throws IOException {
-    Thread thread = asking;
-    try {
-      if (thread != null) {
-        thread.join();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while querying file systems", e);
-    }
   }
 
   private Facts.Mount mount(String path, List<String> words) {

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the files and directories that components requested. */
 final class PathEvidence {
@@ -27,6 +29,9 @@ final class PathEvidence {
   private final Path root;
   private final NodeView view;
   private final CommandRunner commands;
+
+  /** By path; null if it is no file. Each is read once, however many words are requested. */
+  private final Map<String, @Nullable TextFile> textFiles = new HashMap<>();
 
   PathEvidence(Path root, NodeView view, CommandRunner commands) {
     this.root = root;
@@ -87,25 +92,47 @@ final class PathEvidence {
   /** Reads only the lines of a file that begin with a word, since others may contain secrets. */
   private void lines(String requestedPath, String path, String word, Map<String, Facts.FileFact> to)
       throws IOException {
+    if (!textFiles.containsKey(path)) {
+      textFiles.put(path, readText(path));
+    }
+    TextFile file = textFiles.get(path);
+    if (file != null) {
+      to.put(requestedPath, file.fact().with(file.linesBeginning(word)));
+    }
+  }
+
+  private @Nullable TextFile readText(String path) throws IOException {
     PathStatus pathStatus = view.stat(path);
     if (pathStatus == null || !pathStatus.isFile()) {
-      return;
+      return null;
     }
-    String content =
-        new String(view.read(path, MOST_READ), StandardCharsets.UTF_8)
-            .lines()
-            .filter(line -> line.startsWith(word))
-            .collect(Collectors.joining("\n"));
-    to.put(
-        requestedPath,
+    return new TextFile(
         new Facts.FileFact(
             "file",
             pathStatus.uid(),
             pathStatus.gid(),
             owner(pathStatus),
-            content,
+            "",
             List.of(),
-            view.isWritable(path)));
+            view.isWritable(path)),
+        new String(view.read(path, MOST_READ), StandardCharsets.UTF_8).lines().toList());
+  }
+
+  /**
+   * A file of which lines are requested.
+   *
+   * @param fact without content
+   */
+  private record TextFile(Facts.FileFact fact, List<String> lines) {
+    String linesBeginning(String word) {
+      StringJoiner found = new StringJoiner("\n");
+      for (String line : lines) {
+        if (line.startsWith(word)) {
+          found.add(line);
+        }
+      }
+      return found.toString();
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.ForeignInstallation;
 import io.groundwork.agent.condition.Condition.PacketFilter;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ class ConditionCollectorTest {
               \tlibz.so.1 (libc6) => /lib32/libz.so.1
               \tlibc.so.6 (libc6,x86-64, OS ABI: Linux 2.6.32) => /lib64/libc.so.6
               """);
+      case "stat" -> new CommandResult(0, "4711\n");
       case "firewall-cmd" -> new CommandResult(252, "FirewallD is not running\n");
       default -> new CommandResult(0, "glibc 2.36\n");
     };
@@ -51,6 +53,13 @@ class ConditionCollectorTest {
         .isEqualTo(
             new Condition.Libraries(
                 List.of("libc.so.6", "libstdc++.so.6"), List.of("CXXABI_1.3", "CXXABI_1.3.7")));
+  }
+
+  @Test
+  void mountsHaveTheirFreeInodes() throws IOException {
+    put(root, "/proc/self/mountinfo", "22 1 254:0 / / rw - ext4 /dev/vda rw\n");
+
+    assertThat(collect().mounts()).extracting(Facts.Mount::freeInodes).containsExactly(4711L);
   }
 
   @Test

@@ -148,9 +148,16 @@ class FactsCollectorTest {
     List<Facts.Mount> mounts = collect(List.of()).mounts();
     assertThat(mounts).extracting(Facts.Mount::path).containsExactly("/", "/mnt/big disk");
     assertThat(mounts.get(0).size()).isPositive();
-    assertThat(mounts.get(0).freeInodes()).isEqualTo(4711);
     assertThat(mounts.get(1).free()).isEqualTo(-1);
     assertThat(mounts.get(1).options()).containsExactly("ro", "noexec", "rw", "vers=4.2");
+  }
+
+  @Test
+  void inodesAreCountedOnlyOnRequest() throws IOException {
+    assertThat(collect(List.of()).mounts()).extracting(Facts.Mount::freeInodes).containsOnly(-1L);
+    Facts facts = collect(List.of(Facts.INODES));
+    assertThat(facts.mounts()).extracting(Facts.Mount::freeInodes).containsExactly(4711L, -1L);
+    assertThat(facts.files()).isEmpty();
   }
 
   @Test
@@ -189,6 +196,17 @@ class FactsCollectorTest {
     assertThat(collect(List.of("/etc/some.cfg#server.", "/etc/none#server.")).files())
         .containsOnlyKeys("/etc/some.cfg#server.")
         .allSatisfy((path, file) -> assertThat(file.content()).isEqualTo("server.1=a\nserver.3=c"));
+  }
+
+  @Test
+  void eachWordGetsItsOwnLinesOfTheSameFile() throws IOException {
+    put(root, "/etc/some.cfg", "port=1\nserver.1=a\n");
+    assertThat(
+            collect(List.of("/etc/some.cfg#server.", "/etc/some.cfg#port", "/etc/some.cfg#x"))
+                .files()
+                .values())
+        .extracting(Facts.FileFact::content)
+        .containsExactly("port=1", "server.1=a", "");
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class FactsCommand extends HostCommand {
   @Override
   public void run(RunContext context) {
     new Preflight(context)
-        .connect(Access.READ)
+        .connect(Access.DESCRIBE)
         .facts()
         .forEach(
             (host, facts) -> {

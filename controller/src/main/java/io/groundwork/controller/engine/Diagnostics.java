@@ -3,6 +3,7 @@ package io.groundwork.controller.engine;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.diagnosis.Symptoms.Section;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
@@ -229,10 +230,11 @@ final class Diagnostics {
     String what = diagnosisRequest.unit().isEmpty() ? "the machine" : diagnosisRequest.unit();
     context.runInputs().events().add(new Event.HostActivity(host, "diagnosing " + what));
     try {
+      var session = context.sessionPool().session(host);
       if (known.add(host)) {
-        add(SupportFiles.facts(host, context.sessionPool().session(host).gatherFacts(List.of())));
+        add(SupportFiles.facts(host, session.gatherFacts(List.of(Facts.INODES))));
       }
-      return context.sessionPool().session(host).diagnose(diagnosisRequest);
+      return session.diagnose(diagnosisRequest);
     } catch (SessionException e) {
       return Symptoms.unavailable(e.what() + ": " + e.why());
     } catch (IllegalStateException e) {

@@ -110,6 +110,9 @@ final class GatherFacts {
 
   private Facts facts(Host host, Session session) {
     List<String> paths = new ArrayList<>(List.of(FormerMember.RECORDS));
+    if (access == Access.DESCRIBE) {
+      paths.add(Facts.INODES);
+    }
     List<TakeoverTarget> targets = new ArrayList<>();
     for (Component component : runInputs.components().values()) {
       if (host.has(component.schema().name())) {

@@ -44,6 +44,8 @@ public final class Preflight {
   public enum Access {
     /** Reads only. */
     READ(false, false),
+    /** Reads only, and also gathers the facts that only reports show. */
+    DESCRIBE(false, false),
     /** Checks gates, which need the probe on some hosts. */
     VERIFY(false, true),
     /** Changes hosts, and therefore takes their locks; checks gates. */

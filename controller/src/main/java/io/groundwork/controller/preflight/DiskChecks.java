@@ -45,7 +45,7 @@ final class DiskChecks {
       }
     }
     writable(new HostCheck(findings, host.name(), "writable"), facts, all);
-    inodes(new HostCheck(findings, host.name(), "inodes"), facts, all);
+    inodes(new HostCheck(findings, host.name(), "inodes"), facts, condition, all);
     if (host.has("jdk")) {
       temporary(new HostCheck(findings, host.name(), "tmp-exec"), facts);
     }
@@ -72,10 +72,16 @@ final class DiskChecks {
     }
   }
 
-  private static void inodes(HostCheck check, Facts facts, List<String> places) {
+  private static void inodes(
+      HostCheck check, Facts facts, Condition condition, List<String> places) {
     List<String> few = new ArrayList<>();
     for (String place : places) {
       PathFileSystem.findMount(facts, place)
+          .flatMap(
+              found ->
+                  condition.mounts().stream()
+                      .filter(m -> m.path().equals(found.path()))
+                      .findFirst())
           .filter(m -> !WITHOUT_INODES.contains(m.type()))
           .filter(m -> m.freeInodes() >= 0 && m.freeInodes() < FEWEST_INODES)
           .map(DiskChecks::inodes)

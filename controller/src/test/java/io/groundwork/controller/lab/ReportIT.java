@@ -159,6 +159,16 @@ class ReportIT {
         .contains(latestRun("plan"), "plan", "done");
   }
 
+  @Test
+  void factsCountTheFreeInodes() {
+    CommandOutput facts =
+        Groundwork.run("facts", "-i", file(lab.inventory()), "--output", "json").expectExit(0);
+    assertThat(facts.events("facts"))
+        .hasSize(3)
+        .allSatisfy(
+            host -> assertThat(host.findValues("free_inodes")).anyMatch(n -> n.asLong() > 0));
+  }
+
   /**
    * Ignores live lines, which the terminal truncates, and indented lines, which quote files and
    * logs.

@@ -276,14 +276,13 @@ class PreflightChecksTest {
 
   @Test
   void unsuitableFileSystemsAreRefused() {
-    cluster.facts("node1").mount("/dev/vda1", "/", "ext4", 20L << 30, "ro").freeInodes(9);
+    cluster.facts("node1").mount("/dev/vda1", "/", "ext4", 20L << 30, "ro");
+    conditions.get("node1").freeInodes(9);
     assertThat(findings())
         .anyMatch(f -> f.startsWith("E node1 writable: /etc, /opt"))
         .contains("E node1 inodes: 9 inodes free on /");
-    cluster
-        .facts("node1")
-        .mount("/dev/vda1", "/", "ext4", 20L << 30, "rw", "noexec")
-        .freeInodes(90_000);
+    cluster.facts("node1").mount("/dev/vda1", "/", "ext4", 20L << 30, "rw", "noexec");
+    conditions.get("node1").freeInodes(90_000);
     assertThat(findings()).containsExactly("W node1 tmp-exec: /tmp is mounted noexec");
   }
 
