@@ -45,6 +45,8 @@ final class ClassDataArchive {
           "-Xms24m",
           "-Xmx256m",
           "-Xss512k",
+          // The table grows when needed; clearing one of the default size takes milliseconds.
+          "-XX:StringTableSize=1024",
           // The node's only UTF-8 locale may be that of any language.
           "-Duser.language=en",
           "-Dfile.encoding=UTF-8");

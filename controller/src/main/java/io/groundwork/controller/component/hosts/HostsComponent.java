@@ -36,10 +36,14 @@ import java.util.stream.Collectors;
 public final class HostsComponent implements Component {
   private static final String NAME = "hosts";
 
-  /** All lines of the file, which may be too long for plain evidence. */
+  /**
+   * All lines of the file, which may be too long for plain evidence. They are needed only for hosts
+   * without an IP address in the inventory.
+   */
   private static final String LINES = HostsFile.PATH + "#";
 
   private static final Set<String> FIXED_CHECKS = Set.of("own-name", "peer-names");
+  private static final Function<Inventory, Set<String>> WITHOUT_IP = HostsComponent::withoutIp;
 
   @Override
   public ComponentSchema schema() {
@@ -52,9 +56,18 @@ public final class HostsComponent implements Component {
    */
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
+    List<String> lines = inventory.once(WITHOUT_IP).isEmpty() ? List.of() : List.of(LINES);
     HostRequirements requirements =
-        new HostRequirements().evidence(List.of(LINES)).evidence(RemovedRoles.evidence());
+        new HostRequirements().evidence(lines).evidence(RemovedRoles.evidence());
     return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
+  }
+
+  /** Returns the hosts for which the inventory has a name in place of an IP address. */
+  private static Set<String> withoutIp(Inventory inventory) {
+    return inventory.hosts().values().stream()
+        .filter(host -> !IpAddresses.isLiteral(host.address()))
+        .map(Host::name)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   @Override
@@ -71,11 +84,7 @@ public final class HostsComponent implements Component {
         planContext.inventory().hosts().values().stream()
             .sorted(Comparator.comparing(Host::name))
             .toList();
-    Set<String> withoutIp =
-        sorted.stream()
-            .filter(host -> !IpAddresses.isLiteral(host.address()))
-            .map(Host::name)
-            .collect(Collectors.toSet());
+    Set<String> withoutIp = planContext.inventory().once(WITHOUT_IP);
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().get(host.name());

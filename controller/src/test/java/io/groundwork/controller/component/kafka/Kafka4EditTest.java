@@ -224,6 +224,19 @@ class Kafka4EditTest {
   }
 
   @Test
+  void etcHostsIsFetchedOnlyIfSomeHostHasANameInPlaceOfAnAddress() {
+    assertThat(evidenceOfHosts("node2")).doesNotContain("/etc/hosts#");
+    cluster.set("/hosts/node1/address", "k1.lab.test");
+    assertThat(evidenceOfHosts("node2")).contains("/etc/hosts#");
+  }
+
+  private List<String> evidenceOfHosts(String host) {
+    return PlanContextBuilder.component("hosts")
+        .requirements(cluster.inventory(), cluster.host(host))
+        .evidencePaths();
+  }
+
+  @Test
   void editsThatNeedNoMachineAreRefusedWithAHint() {
     cluster
         .set("/components/kafka/properties", "{advertised.listeners: 'PLAINTEXT://a:1'}")
