@@ -42,6 +42,11 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
      * them, so that the run can go on and repair it.
      */
     BEFORE_RESTARTS,
+    /**
+     * The same differences, before restarts whose lower default would delete messages without them.
+     * A cluster that does not answer is drift, so it is asked again, or the run stops.
+     */
+    BEFORE_LOWER_DEFAULT,
     ALL
   }
 
@@ -67,14 +72,14 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
   public Drift observe(NodeView node, Planned planned) throws IOException {
     UnitState broker = node.unit(unit);
     if (broker.mainPid() == 0) {
-      return unread(KafkaResource.unknown(broker));
+      return part == Part.ALL ? unread(KafkaResource.unknown(broker)) : Drift.NONE;
     }
     TopicAnswer.Topics earlier = planned.byFirstName.get(topics.get(0).name());
     TopicAnswer.Topics present;
     try {
       present = earlier == null ? reader(node).describe(names()) : earlier;
     } catch (IOException e) {
-      return unread(UNANSWERED);
+      return part == Part.BEFORE_RESTARTS ? Drift.NONE : unread(UNANSWERED);
     }
     planned.byFirstName.put(topics.get(0).name(), present);
     List<Difference> differences = new ArrayList<>();
@@ -90,9 +95,6 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
   }
 
   private Drift unread(String seen) {
-    if (part == Part.BEFORE_RESTARTS) {
-      return Drift.NONE;
-    }
     return new Drift(
         topics.stream()
             .map(topic -> new Difference(topic.name(), seen, describe(topic.creation())))

@@ -94,6 +94,32 @@ class KafkaTopicsTest {
   }
 
   @Test
+  void beforeALowerDefaultAClusterThatDoesNotAnswerIsAnError() {
+    KafkaTopics topics =
+        resource(Part.BEFORE_LOWER_DEFAULT, topic("orders", 4, Map.of("retention.ms", "-1")));
+    cluster.failing = TopicQuery.Describe.class;
+
+    assertThat(apply(topics).error()).contains("topic settings could not be applied · timed out");
+    assertThat(cluster.queries).hasSize(2).allMatch(TopicQuery.Describe.class::isInstance);
+
+    cluster.failing = Void.class;
+    Outcome outcome = apply(topics);
+    assertThat(outcome.error()).isNull();
+    assertThat(words(outcome)).containsExactly("orders retention: 7d (default) -> forever");
+  }
+
+  @Test
+  void beforeALowerDefaultAStoppedBrokerCanStillBeStarted() {
+    machine.systemd.unit(UNIT).active = "inactive";
+    machine.systemd.unit(UNIT).pid = 0;
+
+    Outcome outcome = apply(resource(Part.BEFORE_LOWER_DEFAULT, topic("orders", 3, ONE_DAY)));
+
+    assertThat(outcome.error()).isNull();
+    assertThat(cluster.queries).isEmpty();
+  }
+
+  @Test
   void otherSpellingsOfAValueAreNoDrift() {
     cluster.put("orders", 3, Map.of("a", "0.5", "b", "true", "cleanup.policy", "delete,compact"));
     Map<String, String> wanted =

@@ -41,7 +41,7 @@ final class KafkaTransitions {
         .filter(all -> MigrationState.wanted(planContext.inventory()).hasControllers())
         .ifPresent(all -> phases.addAll(new ControllerPhases(planContext, all).all()));
     Brokers.of(planContext, listeners)
-        .ifPresent(all -> phases.addAll(new KafkaPhases(planContext, all).all()));
+        .ifPresent(all -> phases.addAll(new KafkaPhases(planContext, all).forTransition()));
     // A new topic without a spare replica would block the restarts that are still to come.
     phases.removeIf(phase -> phase.title().equals(TopicPhases.AFTER_RESTARTS));
     return MigrationStep.of(listeners.describe(), phases);

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
@@ -56,6 +57,18 @@ public final class KafkaPhases {
   }
 
   public List<Phase> all() {
+    return all(Retention.stricterDefaults(brokers));
+  }
+
+  /**
+   * Returns the same for a step of a transition. No message depends on its topic settings: the plan
+   * refuses a lower default that would need them.
+   */
+  public List<Phase> forTransition() {
+    return all(List.of());
+  }
+
+  private List<Phase> all(List<PolicyChange> defaults) {
     InterBrokerProtocol protocol = brokers.protocol();
     List<Phase> raise = new ArrayList<>();
     if (protocol.needsSecondRound()) {
@@ -69,7 +82,7 @@ public final class KafkaPhases {
       raise.add(new ClusterAccounts(planContext.inventory(), brokers).phase());
     }
     ClusterQuotas.phase(brokers).ifPresent(raise::add);
-    return TopicPhases.addTo(phases(raise), planContext.inventory(), brokers);
+    return TopicPhases.addTo(phases(raise), planContext.inventory(), brokers, defaults);
   }
 
   /** Returns the same without the phases that change what the cluster stores. */

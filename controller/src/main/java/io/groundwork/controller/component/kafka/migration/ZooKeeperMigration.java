@@ -140,7 +140,7 @@ public final class ZooKeeperMigration {
               "the brokers get Kafka "
                   + version
                   + " and the inventory's settings, if they lack them",
-              new KafkaPhases(planContext, withZooKeeper()).all()));
+              new KafkaPhases(planContext, withZooKeeper()).forTransition()));
     }
     if (!state.hasKraftBroker()) {
       List<Phase> phases = new ArrayList<>();

@@ -65,11 +65,16 @@ public record DefaultRetention(
   /** Checks the listed topics while their present settings are unknown. */
   public void checkUnread(String reason, Findings findings) {
     refuse(
-        listed.keySet().stream().filter(name -> isLate(name, INHERITS_ALL)).toList(),
+        possiblyLate(),
         "it is unknown whether they have these settings yet: " + reason,
         REMEDY
             + " If they have them already, you can instead leave them out of kafka.topics for this run.",
         findings);
+  }
+
+  /** Returns the listed topics that lose messages to the default if they lack their settings. */
+  List<String> possiblyLate() {
+    return listed.keySet().stream().filter(name -> isLate(name, INHERITS_ALL)).toList();
   }
 
   /**

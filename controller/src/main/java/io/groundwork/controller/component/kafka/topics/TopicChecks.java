@@ -4,6 +4,7 @@ import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicChange;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
@@ -46,9 +47,12 @@ public final class TopicChecks {
     drifted.forEach(
         (resource, drift) -> {
           if (resource instanceof KafkaTopics topics) {
+            boolean isRead =
+                drift.differences().stream()
+                    .noneMatch(each -> each.seen().equals(KafkaResource.UNANSWERED));
             for (WantedTopic topic : topics.topicsWith(drift)) {
               changing.put(topic.name(), topic);
-              if (topics.part() == KafkaTopics.Part.BEFORE_RESTARTS) {
+              if (isRead && topics.part() != KafkaTopics.Part.ALL) {
                 changedFirst.add(topic.name());
               }
             }

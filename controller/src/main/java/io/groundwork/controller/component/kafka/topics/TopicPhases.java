@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.KafkaTopics.Part;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
+import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.agent.topics.WantedTopic;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Adds the phases that create and change the topics of the inventory to those of the brokers. */
 public final class TopicPhases {
@@ -29,8 +31,10 @@ public final class TopicPhases {
    * Returns the same phases if the inventory has no topics.
    *
    * @param phases the last one finishes the installation
+   * @param defaults the stricter defaults before which topics must get their own settings
    */
-  public static List<Phase> addTo(List<Phase> phases, Inventory inventory, Brokers brokers) {
+  public static List<Phase> addTo(
+      List<Phase> phases, Inventory inventory, Brokers brokers, List<PolicyChange> defaults) {
     List<WantedTopic> topics =
         ListedTopic.all(inventory).stream().map(ListedTopic::wanted).toList();
     if (topics.isEmpty()) {
@@ -44,8 +48,21 @@ public final class TopicPhases {
     while (!all.get(first).waitsForRestart() && all.get(first).rollingRestartPolicy() == null) {
       first++;
     }
-    all.add(first, phase(BEFORE_RESTARTS, Part.BEFORE_RESTARTS, topics, brokers, List.of()));
+    all.add(first, phase(BEFORE_RESTARTS, earlyPart(topics, defaults), topics, brokers, List.of()));
     return List.copyOf(all);
+  }
+
+  /**
+   * Requires an answer only if messages depend on it. The plan refuses the same runs for a cluster
+   * that does not answer, so all others can still repair one.
+   */
+  private static Part earlyPart(List<WantedTopic> topics, List<PolicyChange> defaults) {
+    Map<String, WantedTopic> listed = new TreeMap<>();
+    topics.forEach(topic -> listed.put(topic.name(), topic));
+    return defaults.stream()
+            .allMatch(each -> new DefaultRetention(each, listed, Set.of()).possiblyLate().isEmpty())
+        ? Part.BEFORE_RESTARTS
+        : Part.BEFORE_LOWER_DEFAULT;
   }
 
   /** Checks whether a phase changes topics. */

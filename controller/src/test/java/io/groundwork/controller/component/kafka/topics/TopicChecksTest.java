@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
@@ -192,6 +193,53 @@ class TopicChecksTest {
         .containsExactly(
             "it is unknown whether they have these settings yet: no broker is running");
     assertThat(FindingText.errors(plan("{clicks: {replicas: 3}}", KafkaTopics.Part.ALL))).isEmpty();
+  }
+
+  @Test
+  void theSettingsBeforeTheRestartsNeedAnAnswerOnlyIfALowerDefaultWouldDeleteWithoutThem() {
+    cluster.set(TOPICS, "{clicks: {retention: 7d}}");
+    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
+
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_LOWER_DEFAULT);
+
+    cluster.set(TOPICS, "{clicks: {retention: 1h}, orders: {partitions: 3}}");
+    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
+  }
+
+  @Test
+  void aFirstInstallationNeedsNoAnswerBeforeItsBrokersStart() {
+    cluster =
+        PlanContextBuilder.kafka4()
+            .set("/components/kafka/properties", "{log.retention.hours: 24}")
+            .set(TOPICS, "{clicks: {retention: 7d}}");
+
+    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
+  }
+
+  @Test
+  void settingsThatThePlanCouldNotReadDoNotCountAsChangedFirst() {
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set(TOPICS, "{clicks: {retention: 7d}}");
+    kafka.failing = TopicQuery.Describe.class;
+    Drift unread = Drift.of("clicks", KafkaResource.UNANSWERED, "retention 7d");
+    Findings findings = new Findings();
+
+    PlanContextBuilder.component("kafka")
+        .liveChecks(cluster.planContext())
+        .checkChanges(Map.of(earlyTopics(), unread), kafka, findings);
+
+    assertThat(FindingText.errors(findings.all()))
+        .map(Finding::why)
+        .containsExactly("it is unknown whether they have these settings yet: timed out");
+  }
+
+  private KafkaTopics earlyTopics() {
+    return cluster.resources("kafka", "node1").stream()
+        .filter(KafkaTopics.class::isInstance)
+        .map(KafkaTopics.class::cast)
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
