@@ -87,7 +87,22 @@ public record KafkaClusterSettings(
     Map<String, String> values = new TreeMap<>(initial);
     values.putAll(defaults);
     values.keySet().removeIf(name -> !drift.has(name));
+    if (drift.differences().stream()
+        .anyMatch(each -> initial.containsKey(each.what()) && !each.seen().isEmpty())) {
+      Map<String, String> present = read(node);
+      values.keySet().removeIf(name -> initial.containsKey(name) && present.containsKey(name));
+    }
     String unused =
         node.change(new KafkaQuery.ChangeClusterSettings(brokers, levels, values, CHANGE_MILLIS));
+  }
+
+  /** Reads again what was unknown, so that an initial default never replaces a stored one. */
+  private Map<String, String> read(NodeView node) throws IOException {
+    Answer answer = node.ask(new KafkaQuery.ClusterSettings(brokers, CHANGE_MILLIS));
+    if (answer instanceof Answer.Tree tree) {
+      return tree.data();
+    }
+    throw new IOException(
+        answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
   }
 }

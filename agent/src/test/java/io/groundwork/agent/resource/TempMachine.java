@@ -87,7 +87,11 @@ final class TempMachine implements CommandRunner {
     return root.resolve(path.substring(1));
   }
 
-  private final Map<String, String> clusterSettings = new TreeMap<>();
+  final Map<String, String> clusterSettings = new TreeMap<>();
+
+  /** How many of the next reads of the cluster's settings time out. */
+  int settingsTimeouts;
+
   private final Map<String, String> accounts = new TreeMap<>();
   private String certificate = "old";
 
@@ -125,6 +129,10 @@ final class TempMachine implements CommandRunner {
     }
     if (query instanceof KubernetesQuery) {
       return kubernetes.answer((KubernetesQuery) query);
+    }
+    if (query instanceof KafkaQuery.ClusterSettings && settingsTimeouts > 0) {
+      settingsTimeouts--;
+      return new Answer.Failure("timed out", false);
     }
     try {
       if (query instanceof KafkaQuery.ChangeClusterSettings change) {
