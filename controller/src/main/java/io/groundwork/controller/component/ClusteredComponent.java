@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,6 +110,14 @@ public interface ClusteredComponent extends Component {
 
   /** Says where the cluster stands in a change of several runs, and what comes next; else null. */
   default @Nullable String migrationOutlook(PlanContext planContext) {
+    return null;
+  }
+
+  /**
+   * Returns what the user must do before the cluster can change from one version to another, as an
+   * instruction without a full stop; null if it can change directly.
+   */
+  default @Nullable String stepsBeforeUpgrade(Inventory inventory, Version from, Version to) {
     return null;
   }
 

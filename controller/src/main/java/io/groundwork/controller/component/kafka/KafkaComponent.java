@@ -55,6 +55,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,11 @@ public final class KafkaComponent implements ClusteredComponent {
   @Override
   public @Nullable String migrationOutlook(PlanContext planContext) {
     return MigrationOutlook.describe(planContext);
+  }
+
+  @Override
+  public @Nullable String stepsBeforeUpgrade(Inventory inventory, Version from, Version to) {
+    return MigrationOutlook.stepsBeforeUpgrade(inventory, from, to);
   }
 
   @Override

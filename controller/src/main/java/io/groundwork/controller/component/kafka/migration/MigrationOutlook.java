@@ -9,6 +9,7 @@ import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,24 @@ public final class MigrationOutlook {
     return settings.isKafka4() || settings.metadata() == null
         ? null
         : present(state) + ". Next: " + next(state, planContext.inventory());
+  }
+
+  /**
+   * Returns the steps that a cluster with ZooKeeper needs before Kafka 4; null if it needs none.
+   */
+  public static @Nullable String stepsBeforeUpgrade(Inventory inventory, Version from, Version to) {
+    MetadataStage stage = MigrationState.wanted(inventory);
+    if (!KafkaSettings.isKafka4(to) || !stage.usesZooKeeper()) {
+      return null;
+    }
+    if (stage.hasControllers()) {
+      return "Complete the migration to controllers (docs/migration.md)";
+    }
+    return from.atLeast(MigrationValidation.BRIDGE)
+        ? "Migrate to controllers (docs/migration.md)"
+        : "Upgrade to "
+            + MigrationValidation.BRIDGE
+            + ", migrate to controllers (docs/migration.md)";
   }
 
   private static String present(MigrationState state) {
