@@ -19,15 +19,13 @@ import java.util.zip.ZipFile;
  */
 final class ClassDataArchive {
   // Logging goes to stderr, because the JVM prints warnings to stdout, which carries the frames.
-  // The
-  // archive is valid only for these heap options.
+  // The archive is valid only for these heap options.
   private static final List<String> OPTIONS =
       List.of(
           "-Xlog:disable",
           "-Xlog:all=error:stderr",
           "-Xshare:auto",
-          // Java 17 maps the archive's objects (strings, the module graph) only with this
-          // collector.
+          // Java 17 maps the archive's objects (strings, the module graph) only with G1.
           "-XX:+UseG1GC",
           "-XX:ParallelGCThreads=1",
           "-XX:-UsePerfData",
@@ -36,8 +34,7 @@ final class ClassDataArchive {
           "-XX:ArchiveRelocationMode=0",
           // Most agents live for a second, of which compiling took a quarter without paying off.
           "-XX:CompileThresholdScaling=20",
-          // Except for digests, which are slow until the optimizing compiler has seen their
-          // callers.
+          // Digests compile early: their fast code is used only by optimized callers.
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01",
           // Java 17 would generate a class for each accessor that is called 15 times.
