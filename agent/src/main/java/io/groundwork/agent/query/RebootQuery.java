@@ -56,7 +56,7 @@ public sealed interface RebootQuery extends NodeQuery {
 
   /**
    * Asks systemd to reboot the node. Answered with {@link Answer.Text}, unless the connection ends
-   * first.
+   * first. Fails while a user's command is running.
    *
    * @param boot the id of the boot to end; a node with another id refuses
    */

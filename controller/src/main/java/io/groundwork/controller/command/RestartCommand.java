@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
+import io.groundwork.controller.command.reboot.ClocksAfterReboot;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
@@ -73,6 +74,7 @@ public final class RestartCommand extends HostCommand {
       show(context, plan);
       return;
     }
+    ClocksAfterReboot.require(context, plan);
     new PhaseScheduler(context, context.gateRunner(plans.install().phaseList())).apply(plan);
     new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, plan.planContext());

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.reboot.ClocksAfterReboot;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
@@ -51,6 +52,7 @@ public final class StartCommand extends HostCommand {
     RestartRisks.requireData(context, whole);
     ServicePhases.requireUnchangedFiles(context, whole);
     ClusterPlan plan = planner.plan(ServicePhases.of(phaseList), planContext);
+    ClocksAfterReboot.require(context, plan);
     plan.report(context, false);
     GateRunner gateRunner = context.gateRunner(phaseList);
     if (plan.hasDrift()) {

@@ -54,6 +54,11 @@ public interface RollingRestartPolicy {
     return List.of();
   }
 
+  /** Returns the steps after members have rebooted, besides those of the phase. */
+  default List<Step> stepsAfterReboot() {
+    return List.of();
+  }
+
   /**
    * Returns what must be checked between the stop and the start of a member; empty if it can simply
    * restart. Called before its {@link #stopGates}.

@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
+import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Component;
@@ -109,7 +110,7 @@ final class GatherFacts {
   }
 
   private Facts facts(Host host, Session session) {
-    List<String> paths = new ArrayList<>(List.of(FormerMember.RECORDS));
+    List<String> paths = new ArrayList<>(List.of(FormerMember.RECORDS, RebootQuery.RECORD));
     if (access == Access.DESCRIBE) {
       paths.add(Facts.INODES);
     }

@@ -181,6 +181,11 @@ public final class Lab implements AutoCloseable {
     return NODES.stream().map(n -> inventory.get("/hosts/" + n + "/address") + ":9092").toList();
   }
 
+  /** Returns the boot id of each of the {@link #NODES}. */
+  List<String> bootIds() {
+    return NODES.stream().map(node -> asRoot(node, "cat /proc/sys/kernel/random/boot_id")).toList();
+  }
+
   /** Returns the directory with the lab's inventory, keys and nodes. */
   public Path directory() {
     return LabScript.labs().resolve(name);

@@ -33,7 +33,7 @@ class RebootIT {
 
   @Test
   void aKilledRoundContinuesAndClientsNoticeNothing() throws Exception {
-    List<String> before = bootIds();
+    List<String> before = lab.bootIds();
     Lab.NODES.forEach(node -> lab.asRoot(node, "rm -f /root/patched; touch /root/hold"));
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("rebooting"))) {
       RunningCommand killed = start("--run", PATCH);
@@ -50,7 +50,7 @@ class RebootIT {
       assertThat(continued.out()).contains("left out: it was done", "leaders returned");
       lab.endWithoutRefusal(load, "a round of reboots");
     }
-    assertThat(bootIds()).doesNotContainAnyElementsOf(before);
+    assertThat(lab.bootIds()).doesNotContainAnyElementsOf(before);
     for (String node : Lab.NODES) {
       assertThat(lab.asRoot(node, "cat /root/patched")).isEqualTo("inactive inactive");
       lab.asRoot(node, "systemctl is-enabled kafka; [ ! -e /var/lib/groundwork/reboot-round ]");
@@ -60,12 +60,12 @@ class RebootIT {
   @Test
   void aFailedCommandAMissingDiskAndAnAbsentMachineEachStopTheRun() throws Exception {
     lab.markDirty();
-    List<String> before = bootIds();
+    List<String> before = lab.bootIds();
     assertThat(reboot("--if-needed").expectExit(0).changedResources()).isEmpty();
 
     CommandOutput failed = reboot("--limit", "node2", "--run", "echo no mirror; exit 7");
     assertThat(failed.expectExit(3).out()).contains("exit code 7", "no mirror");
-    assertThat(bootIds()).isEqualTo(before);
+    assertThat(lab.bootIds()).isEqualTo(before);
 
     String[] away = {
       "--limit",
@@ -85,9 +85,9 @@ class RebootIT {
     assertThat(reboot(away).expectExit(3).out()).contains("/var/lib/kafka");
     lab.asRoot("node2", "[ ! -e /var/lib/kafka ]; mv /var/lib/kafka.away /var/lib/kafka");
 
-    String second = bootIds().get(1);
+    String second = lab.bootIds().get(1);
     reboot(away).expectExit(0);
-    assertThat(bootIds()).containsExactly(before.get(0), second, before.get(2));
+    assertThat(lab.bootIds()).containsExactly(before.get(0), second, before.get(2));
     assertThat(second).isNotEqualTo(before.get(1));
   }
 
@@ -113,12 +113,6 @@ class RebootIT {
       }
     }
     throw new AssertionError("the run has ended\n" + run.await(LIMIT));
-  }
-
-  private List<String> bootIds() {
-    return Lab.NODES.stream()
-        .map(node -> lab.asRoot(node, "cat /proc/sys/kernel/random/boot_id"))
-        .toList();
   }
 
   private CommandOutput reboot(String... options) {

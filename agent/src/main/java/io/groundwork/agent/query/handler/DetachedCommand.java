@@ -78,6 +78,10 @@ final class DetachedCommand {
     return new Answer.Tree(Map.of(CommandState.STATE, state, CommandState.OUTPUT, lastLines()));
   }
 
+  boolean isRunning() throws IOException {
+    return state().equals(CommandState.RUNNING);
+  }
+
   /** Looks for the process first, because it writes the exit code before it ends. */
   private String state() throws IOException {
     String pid = read("pid");

@@ -63,6 +63,9 @@ final class RebootQueries {
     if (!bootId().equals(boot)) {
       return new Answer.Failure("the machine has another boot id than " + boot, true);
     }
+    if (command().isRunning()) {
+      return new Answer.Failure("the command of an earlier run is still running", false);
+    }
     CommandResult result = commands.run(limit, List.of("systemctl", "reboot"));
     return result.ok()
         ? new Answer.Text("")

@@ -111,6 +111,20 @@ class RebootQueriesTest {
   }
 
   @Test
+  void noRebootEndsARunningCommand() throws Exception {
+    put("hold", "");
+    start("one", "while [ -e " + root.resolve("hold") + " ]; do sleep 0.05; done");
+
+    Answer refused = ask(new RebootQuery.Reboot("first", MILLIS));
+    Files.delete(root.resolve("hold"));
+    end();
+
+    assertThat(refused.toString()).contains("Failure", "still running");
+    assertThat(programs).isEmpty();
+    assertThat(ask(new RebootQuery.Reboot("first", MILLIS))).isInstanceOf(Answer.Text.class);
+  }
+
+  @Test
   void debianAsksWithAFileOrWithAKernelThatCameAfterTheBoot() throws IOException {
     put("boot/vmlinuz-6.1.0-30", "");
     put("proc/stat", "cpu 1\nbtime 99999999999\n");

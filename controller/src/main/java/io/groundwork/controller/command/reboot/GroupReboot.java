@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.reboot.MachineGate.ClockCorrect;
+import io.groundwork.controller.command.reboot.MachineGate.EarlierCommandEnded;
 import io.groundwork.controller.command.reboot.RebootRecord.Stage;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
@@ -72,6 +73,13 @@ final class GroupReboot {
 
   private void leave(List<RebootHost> leaving) {
     Set<String> names = names(leaving);
+    services
+        .gateRunner()
+        .requireOpen(
+            leaving.stream()
+                .filter(host -> host.runsEarlierCommand(options))
+                .<Gate>map(host -> new EarlierCommandEnded(host.name()))
+                .toList());
     // A clock that is wrong now would keep the services from starting again.
     services
         .gateRunner()
@@ -171,6 +179,7 @@ final class GroupReboot {
     services.gateRunner().requireOpen(gates.stream().filter(gate -> !gate.writes()).toList());
     if (isService) {
       services.gateRunner().run(phase.steps());
+      services.gateRunner().run(ClusterServices.policy(phase).stepsAfterReboot());
     }
     if (isService
         || hosts.stream()

@@ -34,6 +34,31 @@ interface MachineGate extends Gate {
     return Duration.ofSeconds(90);
   }
 
+  /** Passes when the command of an earlier run has ended, in whatever way. */
+  record EarlierCommandEnded(String host) implements MachineGate {
+    @Override
+    public String name() {
+      return "earlier command ended";
+    }
+
+    @Override
+    public Duration timeout() {
+      return new CommandSucceeded(host).timeout();
+    }
+
+    @Override
+    public Verdict check(NodeQueries nodeQueries) {
+      Answer answer = nodeQueries.ask(host, new CommandState(RebootHost.MILLIS));
+      if (!(answer instanceof Answer.Tree tree)) {
+        return Verdict.closed(answer);
+      }
+      return CommandState.RUNNING.equals(tree.data().get(CommandState.STATE))
+          ? new Verdict.NotYet(
+              "still running; see " + RebootQuery.COMMAND_DIRECTORY + "/command and /output")
+          : new Verdict.Pass("it no longer runs");
+    }
+  }
+
   /** Passes when the user's command has ended with the exit code 0. */
   record CommandSucceeded(String host) implements MachineGate {
     @Override

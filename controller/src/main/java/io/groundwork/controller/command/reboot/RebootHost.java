@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.Boot;
+import io.groundwork.agent.query.RebootQuery.CommandState;
 import io.groundwork.agent.query.RebootQuery.Needed;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
@@ -105,6 +106,15 @@ final class RebootHost {
   /** Checks whether the host has rebooted in this round, and is not verified yet. */
   boolean hasRebooted() {
     return isInRound() && record().stage() == Stage.REBOOTING && !record().boot().equals(boot);
+  }
+
+  /** Checks whether the command of another round is running, which a reboot would kill. */
+  boolean runsEarlierCommand(RebootOptions options) {
+    boolean isOwn = options.command() != null && isInRound();
+    return !isOwn
+        && CommandState.RUNNING.equals(
+            ask(new CommandState(MILLIS), "cannot read the state of the last command")
+                .get(CommandState.STATE));
   }
 
   private boolean isInRound() {

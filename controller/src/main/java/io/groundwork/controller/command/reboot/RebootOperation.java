@@ -103,6 +103,13 @@ public final class RebootOperation implements Operation {
               + RebootQuery.RECORD);
       return false;
     }
+    if (host.hasRebooted()) {
+      host.note(
+          "only checked and started: it has rebooted in the round that this run continues, since "
+              + host.record().began().truncatedTo(ChronoUnit.SECONDS)
+              + ". To repeat it, delete "
+              + RebootQuery.RECORD);
+    }
     if (host.isUnfinished() || !options.ifNeeded() || options.command() != null) {
       return true;
     }

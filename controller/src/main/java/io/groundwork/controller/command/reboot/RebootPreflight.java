@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks before the first change that the machines can reboot, and names what that interrupts. */
 record RebootPreflight(RunContext context, ClusterServices services) {
@@ -57,6 +58,7 @@ record RebootPreflight(RunContext context, ClusterServices services) {
             .map(RebootHost::name)
             .filter(stopped::containsKey)
             .toList(),
+        hosts.stream().filter(RebootHost::hasRebooted).map(RebootHost::name).toList(),
         stopped,
         findings);
     if (!RestartRisks.report(context, findings.all())) {
@@ -64,13 +66,28 @@ record RebootPreflight(RunContext context, ClusterServices services) {
     }
   }
 
-  /** Machines with a stopped service go together, so no cluster may rely on two of them. */
+  /**
+   * Machines with a stopped service go together, so no cluster may rely on two of them.
+   *
+   * @param rebooted machines whose services start only after the group has rebooted
+   */
   private void checkFirstGroup(
-      List<String> group, Map<String, List<String>> stopped, Findings findings) {
+      List<String> group,
+      List<String> rebooted,
+      Map<String, List<String>> stopped,
+      Findings findings) {
     ComponentHooks hooks = new ComponentHooks(context, services.planContext());
     Set<List<String>> conflicts = new LinkedHashSet<>();
     conflicts.add(group.stream().filter(hooks::isDrained).toList());
-    services.phases().forEach(phase -> conflicts.add(running(phase, group, stopped)));
+    for (Phase phase : services.phases()) {
+      Set<String> needed = new TreeSet<>(running(phase, group, stopped));
+      if (!needed.isEmpty()) {
+        rebooted.stream()
+            .filter(host -> stopped.getOrDefault(host, List.of()).contains(phase.component()))
+            .forEach(needed::add);
+      }
+      conflicts.add(List.copyOf(needed));
+    }
     for (List<String> hosts : conflicts) {
       if (hosts.size() > 1) {
         new HostCheck(findings, hosts.get(0), "member-stopped")

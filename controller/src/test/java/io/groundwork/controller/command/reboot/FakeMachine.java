@@ -22,6 +22,10 @@ final class FakeMachine {
   final FakeSession node;
   @Nullable String record;
   String exitCode = "0";
+
+  /** How many more questions find a command running. */
+  int runsFor;
+
   boolean needsReboot;
   boolean refusesReboot;
   long clockOffset;
@@ -79,13 +83,21 @@ final class FakeMachine {
     } else if (query instanceof RebootQuery.StartCommand start) {
       return start(start);
     } else if (query instanceof CommandState) {
-      return new Answer.Tree(Map.of(CommandState.STATE, exitCode, CommandState.OUTPUT, "words"));
+      return commandState();
     } else if (query instanceof RebootQuery.Reboot) {
       return reboot();
     } else if (query instanceof NodeQuery.Clock) {
       return new Answer.Text(Long.toString(System.currentTimeMillis() + clockOffset));
     }
     throw new AssertionError("unexpected query: " + query);
+  }
+
+  private Answer commandState() {
+    String state = runsFor > 0 ? CommandState.RUNNING : exitCode;
+    if (runsFor > 0 && --runsFor == 0) {
+      journal.add(node.host() + " ends its command");
+    }
+    return new Answer.Tree(Map.of(CommandState.STATE, state, CommandState.OUTPUT, "words"));
   }
 
   private Answer start(RebootQuery.StartCommand start) {

@@ -3,10 +3,14 @@ package io.groundwork.controller.command.reboot;
 import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.command.RestartCommand;
+import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.FakeRacks;
+import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.Event;
@@ -23,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reboots the brokers a to d. The first three are members of a quorum, too, which a leads. */
 @Timeout(60)
@@ -174,6 +181,60 @@ class RebootOperationTest {
     assertThat(reboot("patch", false)).isZero();
     assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
     assertThat(hostsThat("runs patch")).containsExactly("b", "c", "d", "a");
+    assertThat(notes()).anyMatch(note -> note.startsWith("only checked and started: it has"));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "another")
+  void theCommandOfAnEarlierRunEndsBeforeAnythingStops(@Nullable String command) {
+    scenario.limit = List.of("b");
+    machine("b").runsFor = 3;
+
+    assertThat(reboot(command, false)).isZero();
+
+    assertThat(scenario.journal.lines())
+        .containsSubsequence("b ends its command", "b apply resting broker.service", "b reboots");
+  }
+
+  @Test
+  void aMemberDoesNotGoWhileThatOfARebootedMachineIsHeldBack() {
+    machine("b").atBoot = () -> machine("b").mountDataOn("/");
+    reboot(null, false);
+    machine("b").mountDataOn("/data");
+    machine("c").stop(BROKER.unit());
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(Event.Finding::action)
+        .containsExactly("Start the services first: groundwork start --limit b,c");
+    assertThat(hostsThat("apply resting")).containsOnly("b");
+  }
+
+  @Test
+  void startAndRestartDoNotPassAClockThatHasStoppedTheRound() {
+    machine("b").atBoot = () -> machine("b").clockOffset = Duration.ofHours(2).toMillis();
+    reboot(null, false);
+    machine("b").node.facts.file(RebootQuery.RECORD, String.valueOf(machine("b").record));
+
+    for (Operation operation : List.of(new StartCommand(), new RestartCommand())) {
+      scenario.exit = new ExitCodes(ExitCodes.FAILED);
+      scenario.run(operation);
+      assertThat(scenario.exit()).isEqualTo(3);
+      assertThat(hostsThat("apply service")).isEmpty();
+      scenario.forgetCancellation();
+    }
+    assertThat(scenario.events(Event.GateChecked.class))
+        .filteredOn(gate -> gate.explanation().contains("Set the clock"))
+        .as("closed for reboot, start and restart")
+        .hasSize(3);
+
+    machine("b").clockOffset = 0;
+    scenario.exit = new ExitCodes(ExitCodes.FAILED);
+    scenario.run(new StartCommand());
+    assertThat(scenario.exit()).isZero();
+    assertThat(hostsThat("apply service")).containsExactly("b", "b");
   }
 
   @Test

@@ -102,6 +102,12 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
     return steps;
   }
 
+  /** With controllers, the phase itself returns the leaders. */
+  @Override
+  public List<Step> stepsAfterReboot() {
+    return brokers.involvesControllers() ? List.of() : LeadersReturned.all(brokers);
+  }
+
   @Override
   public List<Gate> stopGates(String host) {
     List<Gate> gates = new ArrayList<>(data(host, true));
