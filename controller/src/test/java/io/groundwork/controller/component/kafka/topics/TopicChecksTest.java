@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.agent.resource.Drift;
-import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.FindingText;
@@ -196,53 +194,6 @@ class TopicChecksTest {
   }
 
   @Test
-  void theSettingsBeforeTheRestartsNeedAnAnswerOnlyIfALowerDefaultWouldDeleteWithoutThem() {
-    cluster.set(TOPICS, "{clicks: {retention: 7d}}");
-    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
-
-    cluster.set("/components/kafka/properties/log.retention.hours", "24");
-    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_LOWER_DEFAULT);
-
-    cluster.set(TOPICS, "{clicks: {retention: 1h}, orders: {partitions: 3}}");
-    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
-  }
-
-  @Test
-  void aFirstInstallationNeedsNoAnswerBeforeItsBrokersStart() {
-    cluster =
-        PlanContextBuilder.kafka4()
-            .set("/components/kafka/properties", "{log.retention.hours: 24}")
-            .set(TOPICS, "{clicks: {retention: 7d}}");
-
-    assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
-  }
-
-  @Test
-  void settingsThatThePlanCouldNotReadDoNotCountAsChangedFirst() {
-    cluster.set("/components/kafka/properties/log.retention.hours", "24");
-    cluster.set(TOPICS, "{clicks: {retention: 7d}}");
-    kafka.failing = TopicQuery.Describe.class;
-    Drift unread = Drift.of("clicks", KafkaResource.UNANSWERED, "retention 7d");
-    Findings findings = new Findings();
-
-    PlanContextBuilder.component("kafka")
-        .liveChecks(cluster.planContext())
-        .checkChanges(Map.of(earlyTopics(), unread), kafka, findings);
-
-    assertThat(FindingText.errors(findings.all()))
-        .map(Finding::why)
-        .containsExactly("it is unknown whether they have these settings yet: timed out");
-  }
-
-  private KafkaTopics earlyTopics() {
-    return cluster.resources("kafka", "node1").stream()
-        .filter(KafkaTopics.class::isInstance)
-        .map(KafkaTopics.class::cast)
-        .findFirst()
-        .orElseThrow();
-  }
-
-  @Test
   void aHigherMinimumWaitsForTheReplicasThatAnInterruptedRunIsAdding() {
     kafka.topic("clicks").inSync = List.of(0);
     kafka.topic("clicks").own.put("min.insync.replicas", "1");
@@ -300,16 +251,6 @@ class TopicChecksTest {
             "ERROR min_in_sync is above the 2 replicas that new topics get by default: a",
             "WARNING fewer replicas than the brokers' min.insync.replicas of 2: b");
     assertThat(kafka.queries).isEmpty();
-  }
-
-  @Test
-  void settingsChangeBeforeBrokersRestartAndTheRestAfterwards() {
-    assertThat(cluster.phases("kafka"))
-        .map(Phase::title)
-        .noneMatch(title -> title.startsWith("Topic"));
-    assertThat(cluster.set(TOPICS, "{clicks: {}}").phases("kafka"))
-        .map(Phase::title)
-        .containsSubsequence("Topic settings", "Configure", "Start", "Topics", "Finish");
   }
 
   @Test

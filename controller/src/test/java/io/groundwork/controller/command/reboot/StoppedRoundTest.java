@@ -1,0 +1,169 @@
+package io.groundwork.controller.command.reboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.controller.command.RestartCommand;
+import io.groundwork.controller.command.StartCommand;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A round of reboots that stops, and the runs after it. */
+class StoppedRoundTest extends RebootScenario {
+  @Test
+  void aFailedCommandStopsTheRunAndTheNextOneContinuesThere() {
+    machine("c").exitCode = "100";
+
+    assertThat(reboot("patch", false)).isEqualTo(3);
+    assertThat(hostsThat("reboots")).containsExactly("b");
+    assertThat(hostsThat("apply resting broker")).containsExactly("b", "c");
+    assertThat(scenario.events(Event.GateChecked.class))
+        .anyMatch(gate -> gate.explanation().matches("(?s).*exit code 100.*words"));
+
+    machine("c").exitCode = "0";
+    assertThat(reboot("patch", false)).isZero();
+    assertThat(hostsThat("runs patch")).containsExactly("b", "c", "c", "d", "a");
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
+  }
+
+  @Test
+  void anotherCommandBeginsANewRoundAtTheMachineThatIsOutOfService() {
+    machine("c").exitCode = "1";
+    reboot("pacth", false);
+    machine("c").exitCode = "0";
+
+    assertThat(reboot("patch", false)).isZero();
+
+    assertThat(hostsThat("runs patch")).containsExactly("c", "b", "d", "a");
+  }
+
+  @Test
+  void aRoundThatWasGivenUpLongAgoLeavesNoMachineOut() {
+    machine("c").exitCode = "1";
+    reboot("patch", false);
+    machine("c").exitCode = "0";
+    machine("b").record =
+        String.valueOf(machine("b").record).replaceFirst("began=\\d{4}", "began=2001");
+
+    assertThat(reboot("patch", false)).isZero();
+
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "b", "d", "a");
+  }
+
+  @Test
+  void aMachineThatStaysAwayStopsTheRunAndIsNotRebootedAgain() {
+    machine("c").atBoot = () -> machine("c").node.unreachable = "no route";
+
+    assertThat(reboot("patch", false)).isEqualTo(4);
+    assertThat(scenario.events(Event.Failed.class))
+        .extracting(Event.Failed::what)
+        .containsExactly("not back 20 min after its reboot");
+    assertThat(reboot("patch", false)).as("while it is away").isEqualTo(4);
+    assertThat(hostsThat("reboots")).containsExactly("b", "c");
+
+    machine("c").node.unreachable = "";
+    assertThat(reboot("patch", false)).isZero();
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
+    assertThat(hostsThat("runs patch")).containsExactly("b", "c", "d", "a");
+    assertThat(notes()).anyMatch(note -> note.startsWith("only checked and started: it has"));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "another")
+  void theCommandOfAnEarlierRunEndsBeforeAnythingStops(@Nullable String command) {
+    scenario.limit = List.of("b");
+    machine("b").runsFor = 3;
+
+    assertThat(reboot(command, false)).isZero();
+
+    assertThat(scenario.journal.lines())
+        .containsSubsequence("b ends its command", "b apply resting broker.service", "b reboots");
+  }
+
+  @Test
+  void aMemberDoesNotGoWhileThatOfARebootedMachineIsHeldBack() {
+    machine("b").atBoot = () -> machine("b").mountDataOn("/");
+    reboot(null, false);
+    machine("b").mountDataOn("/data");
+    machine("c").stop(BROKER.unit());
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(Event.Finding::action)
+        .containsExactly("Start the services first: groundwork start --limit b,c");
+    assertThat(hostsThat("apply resting")).containsOnly("b");
+  }
+
+  @Test
+  void startAndRestartDoNotPassAClockThatHasStoppedTheRound() {
+    machine("b").atBoot = () -> machine("b").clockOffset = Duration.ofHours(2).toMillis();
+    reboot(null, false);
+    machine("b").node.facts.file(RebootQuery.RECORD, String.valueOf(machine("b").record));
+
+    for (Operation operation : List.of(new StartCommand(), new RestartCommand())) {
+      scenario.exit = new ExitCodes(ExitCodes.FAILED);
+      scenario.run(operation);
+      assertThat(scenario.exit()).isEqualTo(3);
+      assertThat(hostsThat("apply service")).isEmpty();
+      scenario.forgetCancellation();
+    }
+    assertThat(scenario.events(Event.GateChecked.class))
+        .filteredOn(gate -> gate.explanation().contains("Set the clock"))
+        .as("closed for reboot, start and restart")
+        .hasSize(3);
+
+    machine("b").clockOffset = 0;
+    scenario.exit = new ExitCodes(ExitCodes.FAILED);
+    scenario.run(new StartCommand());
+    assertThat(scenario.exit()).isZero();
+    assertThat(hostsThat("apply service")).containsExactly("b", "b");
+  }
+
+  @Test
+  void noServiceStartsUntilTheDiskIsMountedAgain() {
+    machine("b").atBoot = () -> machine("b").mountDataOn("/");
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+    assertThat(reboot(null, false)).isEqualTo(3);
+    assertThat(hostsThat("apply service")).isEmpty();
+
+    machine("b").mountDataOn("/data");
+    assertThat(reboot(null, false)).isZero();
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
+  }
+
+  @Test
+  void noServiceStartsWithAWrongClock() {
+    machine("b").atBoot = () -> machine("b").clockOffset = Duration.ofHours(2).toMillis();
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+
+    assertThat(hostsThat("apply service")).isEmpty();
+  }
+
+  @Test
+  void aRefusedRebootIsReportedAtOnceAndItsCommandIsNotRepeated() {
+    scenario.limit = List.of("b");
+    machine("b").refusesReboot = true;
+
+    assertThat(reboot("patch", false)).isEqualTo(3);
+    assertThat(scenario.events(Event.Failed.class))
+        .extracting(Event.Failed::why)
+        .containsExactly("inhibited by a backup");
+
+    machine("b").refusesReboot = false;
+    assertThat(reboot("patch", false)).isZero();
+    assertThat(hostsThat("runs patch")).containsExactly("b");
+    assertThat(hostsThat("reboots")).containsExactly("b");
+  }
+}
