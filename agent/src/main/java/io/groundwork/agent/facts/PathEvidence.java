@@ -31,7 +31,7 @@ final class PathEvidence {
   private final CommandRunner commands;
 
   /** By path; null if it is no file. Each is read once, however many words are requested. */
-  private final Map<String, @Nullable TextFile> textFiles = new HashMap<>();
+  private final Map<String, @Nullable FileLines> readFiles = new HashMap<>();
 
   PathEvidence(Path root, NodeView view, CommandRunner commands) {
     this.root = root;
@@ -92,21 +92,21 @@ final class PathEvidence {
   /** Reads only the lines of a file that begin with a word, since others may contain secrets. */
   private void lines(String requestedPath, String path, String word, Map<String, Facts.FileFact> to)
       throws IOException {
-    if (!textFiles.containsKey(path)) {
-      textFiles.put(path, readText(path));
+    if (!readFiles.containsKey(path)) {
+      readFiles.put(path, readText(path));
     }
-    TextFile file = textFiles.get(path);
+    FileLines file = readFiles.get(path);
     if (file != null) {
       to.put(requestedPath, file.fact().with(file.linesBeginning(word)));
     }
   }
 
-  private @Nullable TextFile readText(String path) throws IOException {
+  private @Nullable FileLines readText(String path) throws IOException {
     PathStatus pathStatus = view.stat(path);
     if (pathStatus == null || !pathStatus.isFile()) {
       return null;
     }
-    return new TextFile(
+    return new FileLines(
         new Facts.FileFact(
             "file",
             pathStatus.uid(),
@@ -123,7 +123,7 @@ final class PathEvidence {
    *
    * @param fact without content
    */
-  private record TextFile(Facts.FileFact fact, List<String> lines) {
+  private record FileLines(Facts.FileFact fact, List<String> lines) {
     String linesBeginning(String word) {
       StringJoiner found = new StringJoiner("\n");
       for (String line : lines) {

@@ -23,7 +23,7 @@ final class Ed25519Signature implements Signature {
   private final Ed25519Signer signer = new Ed25519Signer();
 
   /** Creates signatures for sshj. */
-  static final class Factory implements Named<Signature> {
+  static final class SignatureFactory implements Named<Signature> {
     @Override
     public String getName() {
       return NAME;

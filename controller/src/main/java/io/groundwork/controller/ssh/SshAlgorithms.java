@@ -94,7 +94,7 @@ final class SshAlgorithms extends ConfigImpl {
   static List<Named<KeyAlgorithm>> plainKeys() {
     return List.of(
         new KeyAlgorithms.Factory(
-            Ed25519Signature.NAME, new Ed25519Signature.Factory(), KeyType.ED25519),
+            Ed25519Signature.NAME, new Ed25519Signature.SignatureFactory(), KeyType.ED25519),
         KeyAlgorithms.ECDSASHANistp256(),
         KeyAlgorithms.ECDSASHANistp384(),
         KeyAlgorithms.ECDSASHANistp521(),
