@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,22 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostMap extends AbstractMap<String, Host> {
   private final Map<String, Host> hosts;
-  private final Map<Object, Object> results = new ConcurrentHashMap<>();
+  private final ResultCache results = new ResultCache();
 
   HostMap(Map<String, Host> hosts) {
     this.hosts = Collections.unmodifiableMap(new LinkedHashMap<>(hosts));
   }
 
   /** Returns the result for a key, which always stands for results of the same type. */
-  @SuppressWarnings("unchecked")
   <T> T once(Object key, Supplier<T> compute) {
-    Object result = results.get(key);
-    if (result == null) {
-      // Not computeIfAbsent: one result may need another.
-      result = compute.get();
-      results.put(key, result);
-    }
-    return (T) result;
+    return results.once(key, compute);
   }
 
   @Override

@@ -11,7 +11,7 @@ public final class Components {
 
   private Components() {}
 
-  /** Returns the components. They are loaded once for an inventory, whose files they may keep. */
+  /** Returns the components. They are loaded for each inventory, because some cache its files. */
   public static List<Component> of(Inventory inventory) {
     return inventory.once(LOAD);
   }

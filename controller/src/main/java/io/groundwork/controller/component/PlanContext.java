@@ -5,13 +5,13 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.controller.platform.ProgramRequirements;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.ResultCache;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Holds everything that a component may use for planning: inventory, facts and archives. */
@@ -20,7 +20,7 @@ public final class PlanContext {
   private final Map<String, Facts> facts;
   private final Map<String, ArchiveFile> archives;
   private final Set<String> unreachable;
-  private final Map<Function<PlanContext, ?>, Object> results = new ConcurrentHashMap<>();
+  private final ResultCache results = new ResultCache();
 
   /** Creates a context. It copies the collections, so that kept results stay true. */
   public PlanContext(
@@ -71,15 +71,8 @@ public final class PlanContext {
    *
    * @param function a constant, because it is the key of the result; the result must be immutable
    */
-  @SuppressWarnings("unchecked")
   public <T> T once(Function<PlanContext, T> function) {
-    Object result = results.get(function);
-    if (result == null) {
-      // Not computeIfAbsent: one result may need another.
-      result = function.apply(this);
-      results.put(function, result);
-    }
-    return (T) result;
+    return results.once(function, () -> function.apply(this));
   }
 
   /**

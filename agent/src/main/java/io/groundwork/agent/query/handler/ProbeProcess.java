@@ -96,7 +96,7 @@ final class ProbeProcess implements AutoCloseable {
       if (Files.isRegularFile(directory.resolve(ARCHIVE))) {
         command.add("-XX:SharedArchiveFile=" + ARCHIVE);
       }
-      // The probe lives for seconds. So it uses only the fast compiler, and that late, and
+      // The probe lives for seconds. So it uses only the fast compiler, with higher thresholds, and
       // just enough heap to list 100,000 partitions.
       command.addAll(
           List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-Xmx384m"));

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 
 /** The gates that a machine passes before its services start again. */
 interface MachineGate extends Gate {
+  /** Enough for a large update from a slow mirror. The command itself is never killed. */
+  Duration COMMAND_TIMEOUT = Duration.ofHours(2);
 
   @Override
   default String component() {
@@ -43,7 +45,7 @@ interface MachineGate extends Gate {
 
     @Override
     public Duration timeout() {
-      return new CommandSucceeded(host).timeout();
+      return COMMAND_TIMEOUT;
     }
 
     @Override
@@ -66,10 +68,9 @@ interface MachineGate extends Gate {
       return "command succeeded";
     }
 
-    /** Enough for a large update from a slow mirror. The command itself is never killed. */
     @Override
     public Duration timeout() {
-      return Duration.ofHours(2);
+      return COMMAND_TIMEOUT;
     }
 
     @Override
