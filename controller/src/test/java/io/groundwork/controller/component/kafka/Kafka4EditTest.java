@@ -149,6 +149,17 @@ class Kafka4EditTest {
   }
 
   @Test
+  void aRetentionWithASignIsTheNumberThatKafkaReads() {
+    cluster
+        .set("/hosts/node1/kafka/properties", "{log.retention.hours: +1}")
+        .set("/hosts/node2/kafka/properties", "{log.retention.hours: -0}");
+    assertThat(FindingText.problems(cluster.preflight("kafka")))
+        .containsExactly(
+            "W node1 kafka-retention: the retention falls from 604800000 ms to 3600000 ms",
+            "W node2 kafka-retention: the retention falls from 604800000 ms to 0 ms");
+  }
+
+  @Test
   void aFirewallWouldCloseTheRunningPort() {
     cluster.set("/components/baseline/firewall", "open").set("/hosts/node2/kafka/port", "19092");
     cluster.facts("node2").firewalldRunning();

@@ -85,13 +85,15 @@ public final class Retention {
 
   /** A negative number is no limit, and one that is too large to count is none either. */
   private static Optional<Long> limit(@Nullable String text, long unit) {
-    return Optional.ofNullable(text)
-        .map(String::strip)
-        .map(
-            value ->
-                value.matches("[0-9]{1,18}") && Long.parseLong(value) < UNLIMITED / unit
-                    ? Long.parseLong(value) * unit
-                    : UNLIMITED);
+    if (text == null) {
+      return Optional.empty();
+    }
+    try {
+      long value = Long.parseLong(text.strip()); // As Kafka reads it: +1 is 1, and -0 is 0.
+      return Optional.of(value >= 0 && value < UNLIMITED / unit ? value * unit : UNLIMITED);
+    } catch (NumberFormatException e) {
+      return Optional.of(UNLIMITED);
+    }
   }
 
   private static String shown(long limit, String unit) {
