@@ -1,0 +1,54 @@
+package io.groundwork.controller.engine;
+
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Applies the stages of a run, for every command. Its methods throw a {@link RunAbortedException}
+ * if the run stops early; the reason has been reported then.
+ */
+public final class StageRunner {
+  private final RunContext context;
+  private final Function<PhaseList, GateRunner> gateRunners;
+
+  public StageRunner(RunContext context) {
+    this.context = context;
+    this.gateRunners = context::gateRunner;
+  }
+
+  /**
+   * @param gateRunner has other timeouts, or diagnoses with other phases than the applied ones
+   */
+  public StageRunner(RunContext context, GateRunner gateRunner) {
+    this.context = context;
+    this.gateRunners = phaseList -> gateRunner;
+  }
+
+  /** Applies the last plan of a run with all its gates. Its hosts are complete afterwards. */
+  public void finish(ClusterPlan plan) {
+    new PhaseScheduler(context, gateRunners.apply(plan.phaseList())).apply(plan);
+  }
+
+  /** Applies a plan with all its gates. More work follows, so its hosts stay incomplete. */
+  public void apply(ClusterPlan plan) {
+    try {
+      finish(plan);
+    } finally {
+      context.hostOutcomes().markIncomplete(plan.planContext().facts().keySet());
+    }
+    context.cancellation().throwIfCancelled();
+  }
+
+  /** Plans the phases and does the same. Without drift, their gates are skipped, too. */
+  public void applyIfDrifted(PlanContext planContext, List<Phase> phases) {
+    ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), planContext);
+    if (plan.hasDrift()) {
+      apply(plan);
+    }
+    context.hostOutcomes().markIncomplete(planContext.facts().keySet());
+    context.cancellation().throwIfCancelled();
+  }
+}
