@@ -1,12 +1,17 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.resource.ClusterFilesDeleted;
 import io.groundwork.agent.resource.ClusterFilesDeleted.Content;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.User;
+import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +21,50 @@ import java.util.List;
  */
 record FormerInstallation(List<AdoptedMember> members) {
   private static final String LOGS = "/var/log/";
+  private static final String REFUSED = "--delete-data refused";
+
+  /**
+   * Refuses the deletion of data that were taken over, if the inventory no longer says so or the
+   * former process uses them.
+   *
+   * @param install the install phases whose data are to be deleted
+   */
+  void requireDeletable(RunContext context, PlanContext planContext, PhaseList install) {
+    for (Phase phase : install.phases()) {
+      for (String host : phase.resourcesByHost().keySet()) {
+        Facts facts = planContext.facts().get(host);
+        if (facts != null) {
+          requireDeletable(context, host, phase.component(), facts);
+        }
+      }
+    }
+  }
+
+  private static void requireDeletable(
+      RunContext context, String host, String component, Facts facts) {
+    String unit = component + ".service";
+    FileFact records = facts.files().get(FormerMember.RECORDS);
+    FormerMember former = facts.former(unit);
+    if (former == null && records != null && records.entries().contains(unit)) {
+      throw context.refuse(
+          host,
+          REFUSED,
+          component + " was taken over here, so its directories may hold more than its data",
+          "Nothing was changed. Put 'adopted: true' back into the inventory.");
+    }
+    FormerProcess process = former == null ? null : former.process();
+    if (process != null) {
+      throw context.refuse(
+          host,
+          REFUSED,
+          "the former installation runs " + component + " here, on the same data",
+          "Nothing was changed. Stop process "
+              + process.pid()
+              + ", and keep "
+              + FormerMember.startedBy(process)
+              + " from starting it again.");
+    }
+  }
 
   /**
    * Returns what remains of the resources that revert a phase on a host.

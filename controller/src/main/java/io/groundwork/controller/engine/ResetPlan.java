@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.SeLinux;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import java.time.Duration;
@@ -26,14 +27,41 @@ import java.util.stream.Collectors;
  * Reverses the phases of an install. On every host, the last phase is reverted first. A component
  * that others depend on is reverted only when their services have stopped on all hosts. What
  * several components need, such as a user, is reverted with the last of them.
- *
- * @param install the install phases of the selected hosts and components
- * @param allPhases the install phases of all hosts and components, to keep what the others need
- * @param deletesData whether to delete data and logs, too
- * @param adopted the members whose former installation must stay whole
  */
-public record ResetPlan(
-    PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
+public final class ResetPlan {
+  private final PhaseList install;
+  private final PhaseList allPhases;
+  private final boolean deletesData;
+  private final List<AdoptedMember> adopted;
+
+  ResetPlan(
+      PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
+    this.install = install;
+    this.allPhases = allPhases;
+    this.deletesData = deletesData;
+    this.adopted = adopted;
+  }
+
+  /**
+   * Returns the plan, or refuses the run if it would delete more than the cluster's own data.
+   *
+   * @param install the install phases of the selected hosts and components
+   * @param allPhases the install phases of all hosts and components, to keep what the others need
+   * @param deletesData whether to delete data and logs, too
+   * @param adopted the members whose former installation must stay whole
+   */
+  public static ResetPlan of(
+      RunContext context,
+      PlanContext planContext,
+      PhaseList install,
+      PhaseList allPhases,
+      boolean deletesData,
+      List<AdoptedMember> adopted) {
+    if (deletesData) {
+      new FormerInstallation(adopted).requireDeletable(context, planContext, install);
+    }
+    return new ResetPlan(install, allPhases, deletesData, adopted);
+  }
 
   /** Returns the phases of the reset. */
   public PhaseList phaseList() {

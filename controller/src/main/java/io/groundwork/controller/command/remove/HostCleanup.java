@@ -62,11 +62,9 @@ final class HostCleanup {
    * @param data whether to delete data and logs
    */
   PhaseList phases(boolean data) {
-    List<Phase> phases =
-        new ArrayList<>(
-            new ResetPlan(install, staying(), data, AdoptedMember.all(context.runInputs(), own))
-                .phaseList()
-                .phases());
+    List<AdoptedMember> adopted = AdoptedMember.all(context.runInputs(), own);
+    ResetPlan resetPlan = ResetPlan.of(context, own, install, staying(), data, adopted);
+    List<Phase> phases = new ArrayList<>(resetPlan.phaseList().phases());
     if (!hostRemoval.componentsToRemove().stays()) {
       phases.addAll(machine());
     }

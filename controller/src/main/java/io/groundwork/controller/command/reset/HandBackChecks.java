@@ -1,7 +1,5 @@
 package io.groundwork.controller.command.reset;
 
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.takeover.DataPlace;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -9,7 +7,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.AdoptedMember.State;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,24 +69,6 @@ record HandBackChecks(RunContext context, PlanContext planContext, List<AdoptedM
             "Nothing was changed. Run 'groundwork reset' without --delete-data and --no-hand-back,"
                 + " which leaves the cluster to the former installation. Or complete the take-over"
                 + " with 'groundwork install' first.");
-      }
-    }
-  }
-
-  /** Checks that the inventory still marks what was taken over, whose directories may be shared. */
-  void requireMarkedAsAdopted() {
-    for (String component : context.scope().selectedComponents()) {
-      for (Host host : planContext.hostsWith(component)) {
-        Facts facts = planContext.facts(host);
-        FileFact records = facts.files().get(FormerMember.RECORDS);
-        String unit = component + ".service";
-        if (records != null && records.entries().contains(unit) && facts.former(unit) == null) {
-          throw context.refuse(
-              host.name(),
-              REFUSED,
-              component + " was taken over here, so its directories may hold more than its data",
-              "Nothing was changed. Put 'adopted: true' back into the inventory.");
-        }
       }
     }
   }

@@ -72,7 +72,7 @@ public final class ResetOperation implements Operation {
     if (!handBack.isEmpty()) {
       adopted = adopted.stream().map(AdoptedMember::handedBack).toList();
     }
-    ResetPlan resetPlan = new ResetPlan(install, whole, data != null, adopted);
+    ResetPlan resetPlan = ResetPlan.of(context, planContext, install, whole, data != null, adopted);
     ClusterPlan plan = new Planner(context).plan(resetPlan.phaseList(), planContext);
     resetPlan.leftInPlace().forEach((host, left) -> note(context, host, "left unchanged: ", left));
     plan.itemsByHost()
@@ -107,9 +107,6 @@ public final class ResetOperation implements Operation {
   private HandBackPlan planHandBack(
       RunContext context, PlanContext planContext, PhaseList install, List<AdoptedMember> adopted) {
     HandBackChecks checks = new HandBackChecks(context, planContext, adopted);
-    if (data != null) {
-      checks.requireMarkedAsAdopted();
-    }
     if (!mayHandBack) {
       checks.requireUninstall();
       return HandBackPlan.NONE;

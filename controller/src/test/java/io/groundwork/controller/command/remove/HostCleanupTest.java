@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.resource.HostsFile;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.engine.Cancellation;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.RunContext;
@@ -101,6 +104,29 @@ class HostCleanupTest {
 
     exports("/var/lib/kafka2");
     hostCleanup().requireSeparateDirectories();
+  }
+
+  @Test
+  void dataThatWereTakenOverAreNotDeletedOnceTheInventoryNoLongerSaysSo() {
+    cluster.facts("node4").directory(FormerMember.RECORDS, "zookeeper.service");
+
+    assertThatThrownBy(() -> hostCleanup().phases(true))
+        .isInstanceOf(RunAbortedException.class)
+        .hasMessage("--delete-data refused");
+    assertThat(deletedDirectories(false)).isEmpty();
+  }
+
+  @Test
+  void theDataOfAFormerProcessThatRunsAreNotDeleted() {
+    cluster.set("/components/kafka/adopted", "true");
+    cluster
+        .facts("node4")
+        .former(
+            "kafka.service",
+            FormerMember.Stage.FOUND,
+            FormerProcessBuilder.kafka("3.9.1", "broker.id=4").build());
+
+    assertThatThrownBy(() -> hostCleanup().phases(true)).hasMessage("--delete-data refused");
   }
 
   private List<String> resourceIds(boolean data) {
