@@ -3,25 +3,22 @@ package io.groundwork.agent.former;
 import io.groundwork.agent.facts.ProcFiles;
 import io.groundwork.agent.former.FormerStarter.SystemdUnit;
 import io.groundwork.agent.node.CommandRunner;
-import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.UnitProperties;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Finds the unit that runs a process, and other units whose commands would start it. */
 final class UnitSearch {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> DIRECTORIES =
       List.of("/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system");
-  private static final String PROPERTIES =
-      "LoadState,MainPID,FragmentPath,DropInPaths,UnitFileState,Type,Restart,ExecStart,ExecStop,"
-          + "Environment,RequiredBy,BoundBy,ConsistsOf,WantedBy,UpheldBy,TriggeredBy";
+  private static final List<String> PROPERTIES =
+      ProcFiles.words(
+          "MainPID DropInPaths Type Restart ExecStart ExecStop Environment RequiredBy BoundBy"
+              + " ConsistsOf WantedBy UpheldBy TriggeredBy");
 
   /** Units that run the commands of others. A process in one of them is not its purpose. */
   private static final Pattern GENERAL =
@@ -48,18 +45,18 @@ final class UnitSearch {
     List<SystemdUnit> units = new ArrayList<>();
     String own = process.unit();
     if (own.endsWith(".service") && !GENERAL.matcher(own).matches()) {
-      Map<String, String> shown = show(own);
+      UnitProperties shown = show(own);
       // The shell of a transient unit may have started several programs, like a login.
-      boolean isLasting = !SystemdUnit.TRANSIENT.equals(shown.get("UnitFileState"));
-      if (Integer.toString(process.pid()).equals(shown.get("MainPID"))
+      boolean isLasting = !SystemdUnit.TRANSIENT.equals(shown.fileState());
+      if (process.pid() == shown.mainPid()
           || (isLasting && (own.contains(service) || startsProgram(shown)))) {
         units.add(unit(own, true, shown));
       }
     }
     for (String name : candidates()) {
       if (!name.equals(own)) {
-        Map<String, String> shown = show(name);
-        boolean isOurs = shown.getOrDefault("Environment", "").contains("GROUNDWORK_UNIT=");
+        UnitProperties shown = show(name);
+        boolean isOurs = shown.get("Environment").contains("GROUNDWORK_UNIT=");
         if ("loaded".equals(shown.get("LoadState")) && !isOurs && startsProgram(shown)) {
           units.add(unit(name, false, shown));
         }
@@ -68,11 +65,9 @@ final class UnitSearch {
     return units;
   }
 
-  private boolean startsProgram(Map<String, String> shown) throws IOException {
+  private boolean startsProgram(UnitProperties shown) throws IOException {
     return startCommands.anyLineStarts(
-        shown
-            .getOrDefault("ExecStart", "")
-            .replaceAll("\\{ path=\\S+ ; argv\\[]=| ; ignore_.*", ""));
+        shown.get("ExecStart").replaceAll("\\{ path=\\S+ ; argv\\[]=| ; ignore_.*", ""));
   }
 
   /** Reads the files first, because asking systemd about every unit takes seconds. */
@@ -109,41 +104,28 @@ final class UnitSearch {
     return false;
   }
 
-  /** Returns the properties of a unit; one that is printed several times, one value a line. */
-  private Map<String, String> show(String unit) throws IOException {
-    CommandResult result =
-        commands.run(LIMIT, List.of("systemctl", "show", "-p", PROPERTIES, "--", unit));
-    if (!result.ok()) {
-      throw new IOException("systemctl show " + unit + " failed: " + result.output().strip());
-    }
-    Map<String, String> shown = new HashMap<>();
-    for (String line : result.output().lines().toList()) {
-      String[] parts = line.split("=", 2);
-      if (parts.length == 2) {
-        shown.merge(parts[0], parts[1], (first, second) -> first + "\n" + second);
-      }
-    }
-    return shown;
+  private UnitProperties show(String unit) throws IOException {
+    return UnitProperties.show(commands, PROPERTIES, List.of(unit)).get(0);
   }
 
-  private static SystemdUnit unit(String name, boolean runsIt, Map<String, String> shown) {
+  private static SystemdUnit unit(String name, boolean runsIt, UnitProperties shown) {
     return new SystemdUnit(
         name,
         runsIt,
-        shown.getOrDefault("FragmentPath", ""),
-        ProcFiles.words(shown.getOrDefault("DropInPaths", "")),
-        shown.getOrDefault("UnitFileState", ""),
-        shown.getOrDefault("Type", ""),
-        shown.getOrDefault("Restart", "no"),
-        !shown.getOrDefault("ExecStop", "").isBlank(),
+        shown.get("FragmentPath"),
+        ProcFiles.words(shown.get("DropInPaths")),
+        shown.fileState(),
+        shown.get("Type"),
+        shown.get("Restart").isEmpty() ? "no" : shown.get("Restart"),
+        !shown.get("ExecStop").isBlank(),
         related(shown, "RequiredBy", "BoundBy", "ConsistsOf"),
         related(shown, "WantedBy", "UpheldBy", "TriggeredBy"));
   }
 
-  private static List<String> related(Map<String, String> shown, String... relations) {
+  private static List<String> related(UnitProperties shown, String... relations) {
     Set<String> units = new TreeSet<>();
     for (String relation : relations) {
-      units.addAll(ProcFiles.words(shown.getOrDefault(relation, "")));
+      units.addAll(ProcFiles.words(shown.get(relation)));
     }
     units.removeIf(unit -> unit.endsWith(".target"));
     return List.copyOf(units);

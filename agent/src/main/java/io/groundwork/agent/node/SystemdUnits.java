@@ -1,9 +1,7 @@
 package io.groundwork.agent.node;
 
-import io.groundwork.agent.node.CommandRunner.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Queries the state of units, with one background process for all expected units. */
 final class SystemdUnits {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final CommandRunner commands;
   private final boolean isCaching;
@@ -74,18 +71,10 @@ final class SystemdUnits {
   }
 
   private Map<String, UnitState> query(List<String> names) throws IOException {
-    CommandResult commandResult = commands.run(LIMIT, UnitState.command(names));
-    List<UnitState> states = UnitState.parse(commandResult.output());
-    if (states.size() != names.size()) {
-      throw new IOException(
-          "systemd did not report the state of "
-              + String.join(", ", names)
-              + ": "
-              + commandResult.output().strip());
-    }
+    List<UnitProperties> shown = UnitProperties.show(commands, UnitState.PROPERTIES, names);
     Map<String, UnitState> byName = new HashMap<>();
     for (int i = 0; i < names.size(); i++) {
-      byName.put(names.get(i), states.get(i));
+      byName.put(names.get(i), UnitState.of(shown.get(i)));
     }
     return byName;
   }

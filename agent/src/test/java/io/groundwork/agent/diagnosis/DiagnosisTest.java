@@ -3,6 +3,7 @@ package io.groundwork.agent.diagnosis;
 import static io.groundwork.agent.TestFiles.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.diagnosis.Symptoms.Section;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
@@ -16,11 +17,17 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(SystemdRelease.class)
 class DiagnosisTest {
   private static final DiagnosisRequest KAFKA =
       DiagnosisRequest.ofUnit("kafka.service", 9092, List.of("/data"));
 
+  @Parameter SystemdRelease systemd;
   @TempDir Path root;
   String journal = "";
   String kernelLog = "";
@@ -192,7 +199,7 @@ class DiagnosisTest {
     return switch (argv.get(0)) {
       case "systemctl" ->
           argv.get(1).equals("show")
-              ? new CommandResult(0, unitProperties)
+              ? systemd.show(argv, unit -> unitProperties)
               : new CommandResult(3, "kafka.service - Kafka\n  Active: failed\n");
       case "journalctl" -> new CommandResult(0, argv.contains("-k") ? kernelLog : journal);
       case "findmnt" ->

@@ -1,7 +1,7 @@
 package io.groundwork.agent.former;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.TestFiles;
-import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.FormerProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +17,15 @@ final class ProcessMachine {
   static final long START_MILLIS = 1_700_000_100_000L;
 
   private final Path root;
+  private final SystemdRelease systemd;
   private final Map<String, String> units = new HashMap<>();
 
   ProcessMachine(Path root) throws IOException {
+    this(root, SystemdRelease.RED_HAT_219);
+  }
+
+  ProcessMachine(Path root, SystemdRelease systemd) throws IOException {
+    this.systemd = systemd;
     this.root = root;
     file("/proc/stat", "cpu 1 2 3\nbtime 1700000000\n");
     file("/etc/passwd", "root:x:0:0::/root:/bin/sh\nkafka:x:990:990::/home/kafka:/bin/sh\n");
@@ -65,8 +71,7 @@ final class ProcessMachine {
     return new FormerProcessFinder(
             root,
             (limit, argv) ->
-                new CommandResult(
-                    0, units.getOrDefault(argv.get(argv.size() - 1), "LoadState=not-found\n")))
+                systemd.show(argv, unit -> units.getOrDefault(unit, "LoadState=not-found\n")))
         .find();
   }
 }

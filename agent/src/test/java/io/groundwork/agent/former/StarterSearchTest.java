@@ -2,25 +2,32 @@ package io.groundwork.agent.former;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.SystemdRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass
+@EnumSource(SystemdRelease.class)
 class StarterSearchTest {
   private static final String FILE = "/opt/kafka/config/server.properties";
   private static final String START = "/opt/kafka/bin/kafka-server-start.sh -daemon " + FILE;
 
+  @Parameter SystemdRelease systemd;
   @TempDir Path root;
   private ProcessMachine machine;
 
   @BeforeEach
   void installKafka() throws IOException {
-    machine = new ProcessMachine(root);
+    machine = new ProcessMachine(root, systemd);
     machine.file(FILE, "");
     machine.script("/root/watch.sh", "#!/bin/sh\npgrep -f kafka.Kafka || \\\n  " + START + "\n");
     machine.script("/root/alarm.sh", "#!/bin/sh\npgrep -f kafka.Kafka || mail ops\n");
@@ -87,6 +94,9 @@ class StarterSearchTest {
     assertThat(starters("run-u7.service"))
         .extracting(FormerStarter::description)
         .containsExactly("the unit run-u7.service");
+    assertThat(starters("run-u7.service").get(0))
+        .isInstanceOfSatisfying(
+            FormerStarter.SystemdUnit.class, unit -> assertThat(unit.isTransient()).isTrue());
   }
 
   @Test

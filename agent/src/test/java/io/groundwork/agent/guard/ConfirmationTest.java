@@ -2,6 +2,7 @@ package io.groundwork.agent.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.guard.RevertTimer.UndoUnits;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
@@ -13,11 +14,17 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Covers a change that waits for confirmation, one that is confirmed, and one that was reverted.
  */
+@ParameterizedClass
+@EnumSource(SystemdRelease.class)
 class ConfirmationTest {
+  @Parameter SystemdRelease systemd;
   @TempDir Path root;
   private final RevertTimer revertTimer = new RevertTimer("firewall");
   private final List<String> commands = new ArrayList<>();
@@ -29,7 +36,7 @@ class ConfirmationTest {
         root,
         (limit, argv) -> {
           if (argv.contains("show")) {
-            return new CommandResult(0, "ActiveState=" + service + "\n");
+            return systemd.show(argv, unit -> "ActiveState=" + service);
           }
           service = expiresMeanwhile ? "active" : service;
           commands.add(String.join(" ", argv));

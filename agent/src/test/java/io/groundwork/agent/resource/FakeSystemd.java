@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +31,11 @@ final class FakeSystemd {
 
   final Map<String, FakeUnit> units = new HashMap<>();
   private final Path root;
+  private final SystemdRelease release;
   private int nextPid = 100;
 
-  FakeSystemd(Path root) {
+  FakeSystemd(Path root, SystemdRelease release) {
+    this.release = release;
     this.root = root;
   }
 
@@ -42,7 +45,7 @@ final class FakeSystemd {
 
   CommandResult run(List<String> argv) throws IOException {
     return switch (argv.get(1)) {
-      case "show" -> show(argv.subList(argv.indexOf("--") + 1, argv.size()));
+      case "show" -> show(argv);
       case "daemon-reload" -> {
         for (Map.Entry<String, FakeUnit> entry : units.entrySet()) {
           entry.getValue().loaded = onDisk(entry.getKey());
@@ -64,7 +67,7 @@ final class FakeSystemd {
         yield ok();
       }
       case "start", "restart" ->
-          argv.get(argv.size() - 1).endsWith(".timer") ? ok() : start(argv.get(3));
+          argv.get(argv.size() - 1).startsWith("groundwork-undo-") ? ok() : start(argv.get(3));
       default -> throw new AssertionError("not scripted: " + argv);
     };
   }
@@ -85,9 +88,10 @@ final class FakeSystemd {
     return ok();
   }
 
-  private CommandResult show(List<String> names) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (String name : names) {
+  private CommandResult show(List<String> argv) throws IOException {
+    Map<String, String> shown = new HashMap<>();
+    for (String name : argv.subList(argv.indexOf("--") + 1, argv.size())) {
+      StringBuilder text = new StringBuilder();
       FakeUnit state = unit(name);
       if (state.loaded.isEmpty()) {
         state.loaded = onDisk(name);
@@ -100,9 +104,9 @@ final class FakeSystemd {
       text.append("\nUnitFileState=");
       text.append(there ? (state.enabled ? "enabled" : "disabled") : "");
       text.append("\nNeedDaemonReload=").append(state.loaded.equals(onDisk(name)) ? "no" : "yes");
-      text.append("\n\n");
+      shown.put(name, text.toString());
     }
-    return new CommandResult(0, text.toString());
+    return release.show(argv, name -> shown.getOrDefault(name, ""));
   }
 
   private String onDisk(String name) throws IOException {

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.TestFiles;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
@@ -45,9 +46,14 @@ final class TempMachine implements CommandRunner {
   final Map<String, byte[]> tarballs = new HashMap<>();
   final List<String> commands = new ArrayList<>();
 
+  /** Creates a machine with the release of systemd that is harder to satisfy. */
   TempMachine(Path root) throws IOException {
+    this(root, SystemdRelease.RED_HAT_219);
+  }
+
+  TempMachine(Path root, SystemdRelease release) throws IOException {
     this.root = root;
-    this.systemd = new FakeSystemd(root);
+    this.systemd = new FakeSystemd(root, release);
     this.disks = new FakeDisks(root);
     this.kubernetes = new FakeKubernetes(this);
     put("/etc/passwd", "root:x:0:0:root:/root:/bin/sh\n");

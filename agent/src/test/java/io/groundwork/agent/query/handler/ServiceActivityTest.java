@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
 import java.io.IOException;
@@ -13,12 +14,18 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads the activity of a unit's process from files below a temporary root. */
+@ParameterizedClass
+@EnumSource(SystemdRelease.class)
 class ServiceActivityTest {
   private static final String RUNNING =
       "LoadState=loaded\nActiveState=active\nSubState=running\nMainPID=812\nUnitFileState=enabled\n";
 
+  @Parameter SystemdRelease systemd;
   @TempDir Path root;
   private String unitProperties = RUNNING;
   private String stopped = "";
@@ -31,11 +38,8 @@ class ServiceActivityTest {
 
   private CommandResult run(Duration limit, List<String> argv) throws IOException {
     commands.add(argv);
-    if (argv.contains("InactiveEnterTimestampMonotonic")) {
-      return new CommandResult(0, stopped);
-    }
     if (argv.get(0).equals("systemctl")) {
-      return new CommandResult(0, unitProperties);
+      return systemd.show(argv, unit -> unitProperties + stopped);
     }
     if (journal.isEmpty()) {
       throw new IOException("no program journalctl on this node");
@@ -95,7 +99,7 @@ class ServiceActivityTest {
   void theAgeOfAStoppedServiceIsReturned() throws IOException {
     Files.createDirectories(root.resolve("proc"));
     Files.writeString(root.resolve("proc/uptime"), "3600.50 7000.00\n");
-    unitProperties = "ActiveState=failed\nSubState=failed\nMainPID=0\n";
+    unitProperties = "LoadState=loaded\nActiveState=failed\nSubState=failed\nMainPID=0\n";
     stopped = "InactiveEnterTimestampMonotonic=3000000000\n";
     assertThat(answer())
         .isEqualTo(
