@@ -13,11 +13,11 @@ hosts() {
     grep -q "\"event\":\"summary\".*\"hosts\":$count,.*\"changed\":0," "$log" || { echo 'bench: the second run changed something' >&2; exit 1; }
     ours+=("$millis") controller+=("$processor_millis") memory+=("$megabytes")
   done
-  echo "bench: logins: ${logins[*]} ms, their clients: ${clients[*]} ms; second run: ${ours[*]} ms, its controller: ${controller[*]} ms" >&2
+  echo "bench: logins: ${logins[*]} ms, their clients: ${clients[*]} ms; second run: ${ours[*]} ms, its processor time: ${controller[*]} ms" >&2
   table "$(groundwork --version | head -n 1), $(ssh -V 2>&1 | cut -d' ' -f1)" 'Second run' "$count logins" Ratio Target
   compared time "$(median "${ours[@]}")" "$(median "${logins[@]}")" 1.5
-  compared "processor time of the controller, and of OpenSSH's clients" "$(median "${controller[@]}")" "$(median "${clients[@]}")" 0.3
-  row "the controller's memory" "$(median "${memory[@]}") MB" – – 'at most 512 MB'
+  compared "processor time of Groundwork, and of OpenSSH's clients" "$(median "${controller[@]}")" "$(median "${clients[@]}")" 0.3
+  row "Groundwork's memory" "$(median "${memory[@]}") MB" – – 'at most 512 MB'
 }
 
 # compared TITLE OURS THEIRS TARGET

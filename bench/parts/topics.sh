@@ -20,7 +20,7 @@ topics() {
 
   table "$(groundwork --version | head -n 1), Kafka $kafka_version" 'No topics' '2,000 topics' Target
   row 'plan without changes' "$(seconds "$none")" "$(seconds "$millis"), $(ratio "$millis" "$none") times as long" 'at most 2 times'
-  row 'its memory on the controller' "$memory" "$(plan_memory "$many")" 'at most 512 MB'
+  row 'its memory on your machine' "$memory" "$(plan_memory "$many")" 'at most 512 MB'
   row 'install that creates them' – "$created" –
 }
 

@@ -29,6 +29,18 @@ public record Page(String name, String text) {
     return text.replaceAll("(?ms)^ *```.*?^ *```", "");
   }
 
+  /** A block of code, with the language that follows its opening fence. */
+  public record Block(String language, String text) {}
+
+  /** Returns the page's blocks of code, in their order. */
+  public List<Block> blocks() {
+    return Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```")
+        .matcher(text)
+        .results()
+        .map(match -> new Block(match.group(1), match.group(2)))
+        .toList();
+  }
+
   /** Returns the part below a heading, up to the next heading of the second level. */
   public Page section(String heading) {
     String[] parts = text.split("(?m)^## " + Pattern.quote(heading) + "$", -1);

@@ -126,7 +126,7 @@ public final class MigrationValidation {
                 + name
                 + ":"
                 + protocol
-                + ", under kafka-controller.properties: docs/adopt-kafka.md");
+                + ", under kafka-controller.properties: docs/adopted.md");
   }
 
   private static @Nullable Violation same(
