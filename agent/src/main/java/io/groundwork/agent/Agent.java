@@ -38,7 +38,7 @@ public final class Agent {
         serve(out, arguments);
       }
     } catch (IOException e) {
-      System.err.println("the connection to the controller failed: " + e.getMessage());
+      System.err.println("the connection to your machine failed: " + e.getMessage());
       exit = 1;
     }
     // Halts without waiting for other threads: those still running only read.

@@ -61,14 +61,14 @@ public final class Server {
   /** Serves the controller. Returns after the current step has finished. */
   public void run() throws IOException {
     watchdog.start();
-    String why = "the controller has disconnected";
+    String why = "your machine has disconnected";
     try {
       for (Frame<Request> next = reader.next(); next != null; next = reader.next()) {
         watchdog.reset();
         take(next);
       }
     } catch (IOException e) {
-      why = "the connection to the controller failed";
+      why = "the connection to your machine failed";
       throw e;
     } finally {
       watchdog.interrupt();
@@ -77,8 +77,8 @@ public final class Server {
   }
 
   private void onControllerTimeout() {
-    System.err.println("no message from the controller; the agent stops");
-    end("no message from the controller");
+    System.err.println("no message from your machine; the agent stops");
+    end("no message from your machine");
     Runtime.getRuntime().halt(1); // the reading thread may block forever
   }
 

@@ -202,7 +202,7 @@ final class HistoryCommand implements Callable<Integer> {
       if (note.ended() == 0) {
         result = "did not finish";
       } else if (result.isEmpty()) {
-        result = "lost the connection to the controller";
+        result = "lost the connection to Groundwork";
       }
       return new Event.PastRun(
           host,

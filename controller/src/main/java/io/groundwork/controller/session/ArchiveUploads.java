@@ -92,7 +92,7 @@ final class ArchiveUploads {
       return new Request.TransferComplete();
     } catch (UncheckedIOException e) {
       return new Request.TransferFailed(
-          "the controller cannot read the archive: " + e.getMessage());
+          "the archive cannot be read on your machine:  " + e.getMessage());
     }
   }
 

@@ -79,7 +79,7 @@ class AgentSessionTest {
   @Test
   void anArchiveThatTheControllerCannotReadIsAnErrorWithItsCause() throws IOException {
     assertThat(fetched(open(in -> in), "other"))
-        .isEqualTo("failed: the controller cannot read the archive: no tarball other");
+        .isEqualTo("failed: the archive cannot be read on your machine:  no tarball other");
   }
 
   @Test

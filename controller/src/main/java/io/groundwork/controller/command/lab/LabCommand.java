@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lab",
     description =
-        "Creates and manages a lab of real hosts on this machine: up [N], down, purge,"
+        "Creates and manages a lab of hosts on this machine: up [N], down, purge,"
             + " status, ssh NODE.")
 public final class LabCommand implements Callable<Integer> {
   private CommandSpec spec = CommandSpec.create();

@@ -20,8 +20,7 @@ public record RepositorySetting(
             required = true)
         String name,
     @Setting(doc = "http:, https: or file: URL of the repository.", required = true) String url,
-    @Setting(
-            doc = "Public signing keys, ASCII-armored: a file on the controller, or an https: URL.")
+    @Setting(doc = "Public signing keys, ASCII-armored: a file on your machine, or an https: URL.")
         @Nullable String key,
     @Setting(doc = "For apt: the suites; \"./\" for a flat repository.", value = "[./]")
         List<String> suites,
