@@ -4,7 +4,7 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.resource.UpgradeRecord.Stage;
+import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,13 +45,13 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
 
   @Override
   public Drift observe(NodeView node) throws IOException {
-    return new UpgradeRecord(from, to, Stage.CONFIGURED).drift(node);
+    return new UpgradeRecord(from, to, Milestone.CONFIGURED).drift(node);
   }
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     boolean isContinued = node.stat(UpgradeRecord.PATH) != null;
-    new UpgradeRecord(from, to, Stage.STARTED).write(node);
+    new UpgradeRecord(from, to, Milestone.STARTED).write(node);
     List<String> command = new ArrayList<>(List.of("kubeadm", "upgrade"));
     command.addAll(isFirst ? List.of("apply", "v" + to, "--yes") : List.of("node"));
     if (!ignored.isEmpty()) {
@@ -67,6 +67,6 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       throw new IOException(
           "kubeadm upgrade failed: " + errors + KubeadmOutput.imageAdvice(errors));
     }
-    new UpgradeRecord(from, to, Stage.CONFIGURED).write(node);
+    new UpgradeRecord(from, to, Milestone.CONFIGURED).write(node);
   }
 }

@@ -2,7 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.resource.UpgradeRecord.Stage;
+import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import java.io.IOException;
 
 /** A kubelet that was restarted after its program had been replaced. The node must be drained. */
@@ -19,7 +19,7 @@ public record KubeletUpgrade(String from, String to) implements Resource {
 
   @Override
   public Drift observe(NodeView node) throws IOException {
-    return new UpgradeRecord(from, to, Stage.RESTARTED).drift(node);
+    return new UpgradeRecord(from, to, Milestone.RESTARTED).drift(node);
   }
 
   @Override
@@ -27,6 +27,6 @@ public record KubeletUpgrade(String from, String to) implements Resource {
     // The packages may have brought other unit files.
     Systemctl.reload(node);
     Systemctl.run(node, "restart", unit());
-    new UpgradeRecord(from, to, Stage.RESTARTED).write(node);
+    new UpgradeRecord(from, to, Milestone.RESTARTED).write(node);
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * How far the upgrade of a Kubernetes node has come. The file exists from kubeadm's start until the
  * node is back in service, because the versions of the programs do not show what is left to do.
  */
-public record UpgradeRecord(String from, String to, Stage stage) {
+public record UpgradeRecord(String from, String to, Milestone milestone) {
   public static final String PATH = RevertContext.RECORDS + "kubernetes-upgrade";
 
   private static final int LONGEST = 4096;
@@ -27,7 +27,7 @@ public record UpgradeRecord(String from, String to, Stage stage) {
               + "\nstage (started|configured|restarted)\n?");
 
   /** The stages in their order. */
-  public enum Stage {
+  public enum Milestone {
     /** kubeadm may have changed a part of the node. */
     STARTED,
     /** kubeadm has upgraded the control plane, if any, and the kubelet's configuration. */
@@ -44,19 +44,19 @@ public record UpgradeRecord(String from, String to, Stage stage) {
             new UpgradeRecord(
                 found.group(1),
                 found.group(2),
-                Stage.valueOf(found.group(3).toUpperCase(Locale.ROOT))))
+                Milestone.valueOf(found.group(3).toUpperCase(Locale.ROOT))))
         : Optional.empty();
   }
 
   /** Returns the content of the file. */
   public String text() {
     return "format 1\nfrom %s\nto %s\nstage %s\n"
-        .formatted(from, to, stage.name().toLowerCase(Locale.ROOT));
+        .formatted(from, to, milestone.name().toLowerCase(Locale.ROOT));
   }
 
-  /** Checks whether the upgrade to a version has reached a stage, or a later one. */
-  public boolean hasReached(String version, Stage wanted) {
-    return to.equals(version) && stage.compareTo(wanted) >= 0;
+  /** Checks whether the upgrade to a version has reached a milestone, or a later one. */
+  public boolean hasReached(String version, Milestone wanted) {
+    return to.equals(version) && milestone.compareTo(wanted) >= 0;
   }
 
   /** Returns the drift of a node whose upgrade has not come as far as this record says. */
@@ -67,7 +67,7 @@ public record UpgradeRecord(String from, String to, Stage stage) {
     UpgradeRecord present =
         parse(new String(node.read(PATH, LONGEST), StandardCharsets.UTF_8))
             .orElseThrow(() -> new IOException(PATH + " has an unknown format"));
-    return present.hasReached(to, stage) ? Drift.NONE : Drift.of("version", from, to);
+    return present.hasReached(to, milestone) ? Drift.NONE : Drift.of("version", from, to);
   }
 
   void write(Node node) throws IOException {

@@ -7,7 +7,6 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,16 +75,16 @@ public interface ClusteredComponent extends Component {
   }
 
   /**
-   * Returns intermediate states that the cluster must reach, one after the other, before {@link
-   * #phases} are applied; empty if the cluster can change directly.
+   * Returns the stages that the cluster must go through, in order, before {@link #phases} are
+   * applied; empty if it can change directly. A pure function, too.
    */
-  default List<MigrationStep> migrationSteps(PlanContext planContext) {
+  default List<Stage> stages(PlanContext planContext) {
     return List.of();
   }
 
   /**
-   * Returns the gate under which a host can be rebuilt although {@link #migrationSteps} are
-   * pending; null if they must come first.
+   * Returns the gate under which a host can be rebuilt although transitions are pending; null if
+   * they must come first.
    *
    * @param rest the context without that host
    * @param own the facts of that host; none if its system was reinstalled
@@ -101,11 +100,6 @@ public interface ClusteredComponent extends Component {
   default @Nullable String changeSinceTakeover(
       PlanContext planContext, Host host, FormerMember former) {
     return null;
-  }
-
-  /** Returns the work that running members need before {@link #phases}, in order. */
-  default List<Maintenance> maintenance(PlanContext planContext) {
-    return List.of();
   }
 
   /** Says where the cluster stands in a change of several runs, and what comes next; else null. */
@@ -124,35 +118,5 @@ public interface ClusteredComponent extends Component {
   /** Returns the component's cluster; null if its hosts do not depend on one another. */
   static @Nullable String clusterOf(@Nullable Component component, Inventory inventory) {
     return component instanceof ClusteredComponent clustered ? clustered.cluster(inventory) : null;
-  }
-
-  /**
-   * Defines an intermediate state that a cluster must reach and verify before it continues towards
-   * the wanted state, because a direct change would not be safe.
-   *
-   * @param text what the step does, for display
-   * @param hosts the hosts that must all complete the step before the next one begins
-   * @param phases the phases that bring the hosts into this state
-   * @param consequence what cannot be taken back afterwards, as a sentence; null if all can
-   */
-  record MigrationStep(
-      String text, Set<String> hosts, List<Phase> phases, @Nullable String consequence) {
-
-    /** Creates a step that can be taken back. */
-    public MigrationStep(String text, Set<String> hosts, List<Phase> phases) {
-      this(text, hosts, phases, null);
-    }
-
-    /** Returns the same step with what cannot be taken back afterwards. */
-    public MigrationStep irreversible(String sentence) {
-      return new MigrationStep(text, hosts, phases, sentence);
-    }
-
-    /** Creates a step for all hosts of its phases. */
-    public static MigrationStep of(String text, List<Phase> phases) {
-      Set<String> hosts = new TreeSet<>();
-      phases.forEach(phase -> hosts.addAll(phase.resourcesByHost().keySet()));
-      return new MigrationStep(text, hosts, phases);
-    }
   }
 }

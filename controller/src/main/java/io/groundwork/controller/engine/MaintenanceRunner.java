@@ -2,10 +2,10 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.HostDrain;
-import io.groundwork.controller.component.Maintenance;
-import io.groundwork.controller.component.Maintenance.Task;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.Stage.Task;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows and performs the {@link Maintenance} of the selected components, one task after the other.
+ * Shows and performs the {@link Stage} of the selected components, one task after the other.
  * Earlier components that form no cluster come first, because they may bring what it needs, such as
  * a repository.
  */
 public final class MaintenanceRunner {
   private final RunContext context;
   private final PlanContext planContext;
-  private final Map<String, List<Maintenance>> pending = new LinkedHashMap<>();
+  private final Map<String, List<Stage>> pending = new LinkedHashMap<>();
 
   public MaintenanceRunner(RunContext context, PlanContext planContext) {
     this.context = context;
@@ -35,9 +35,9 @@ public final class MaintenanceRunner {
       String name = play.component();
       if (context.scope().selectedComponents().contains(name)
           && context.runInputs().components().get(name) instanceof ClusteredComponent clustered) {
-        List<Maintenance> own =
-            clustered.maintenance(planContext).stream()
-                .filter(each -> concerns(name, each))
+        List<Stage> own =
+            clustered.stages(planContext).stream()
+                .filter(each -> each.timing() == Stage.Timing.MAINTENANCE && concerns(name, each))
                 .toList();
         if (!own.isEmpty()) {
           pending.put(name, own);
@@ -46,14 +46,14 @@ public final class MaintenanceRunner {
     }
   }
 
-  private boolean concerns(String component, Maintenance maintenance) {
+  private boolean concerns(String component, Stage maintenance) {
     Set<String> changeable = context.scope().changeableHosts();
-    return maintenance.isPrerequisite()
+    return maintenance.ifLimited() == Stage.IfLimited.REFUSE
         ? planContext.hostsWith(component).stream().anyMatch(h -> changeable.contains(h.name()))
         : changeable.containsAll(maintenance.hosts());
   }
 
-  private Stream<Maintenance> all() {
+  private Stream<Stage> all() {
     return pending.values().stream().flatMap(List::stream);
   }
 
@@ -99,7 +99,7 @@ public final class MaintenanceRunner {
    * @throws InvalidInputException if --limit excludes one
    */
   public void requireAllHosts() {
-    for (Maintenance each : all().toList()) {
+    for (Stage each : all().toList()) {
       if (!context.scope().changeableHosts().containsAll(each.hosts())) {
         throw new InvalidInputException(
             "--limit",
@@ -121,7 +121,7 @@ public final class MaintenanceRunner {
           if (earlier.hasDrift()) {
             apply(earlier);
           }
-          for (Maintenance each : own) {
+          for (Stage each : own) {
             note(component, each);
             each.tasks().forEach(this::apply);
           }
@@ -194,7 +194,7 @@ public final class MaintenanceRunner {
     }
   }
 
-  private void note(String component, Maintenance maintenance) {
+  private void note(String component, Stage maintenance) {
     context.runInputs().events().add(new Event.Note(null, component, maintenance.text()));
   }
 }

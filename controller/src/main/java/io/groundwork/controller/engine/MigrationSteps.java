@@ -2,11 +2,11 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.report.Event;
@@ -135,7 +135,7 @@ public final class MigrationSteps {
   public void apply(GateRunner gateRunner) {
     plays().forEach(play -> of(play).forEach(this::refuseLimits));
     for (Play play : plays()) {
-      for (MigrationStep migrationStep : of(play)) {
+      for (Stage migrationStep : of(play)) {
         note(play, migrationStep);
         PhaseList phaseList = phases(play, migrationStep);
         ClusterPlan plan = new Planner(context).plan(phaseList, planContext);
@@ -149,7 +149,7 @@ public final class MigrationSteps {
     }
   }
 
-  private void refuseLimits(MigrationStep migrationStep) {
+  private void refuseLimits(Stage migrationStep) {
     Set<String> change = context.scope().changeableHosts();
     if (!change.containsAll(migrationStep.hosts())) {
       throw new InvalidInputException(
@@ -165,7 +165,7 @@ public final class MigrationSteps {
     }
   }
 
-  private PhaseList phases(Play play, MigrationStep migrationStep) {
+  private PhaseList phases(Play play, Stage migrationStep) {
     List<Phase> phases = new ArrayList<>();
     RunInputs runInputs = context.runInputs();
     PhaseList whole = PhaseList.of(context, planContext);
@@ -211,14 +211,16 @@ public final class MigrationSteps {
     return context.scope().selectedComponents().contains(component);
   }
 
-  private List<MigrationStep> of(Play play) {
+  private List<Stage> of(Play play) {
     Component component = context.runInputs().components().get(play.component());
     return component instanceof ClusteredComponent clustered
-        ? clustered.migrationSteps(planContext)
+        ? clustered.stages(planContext).stream()
+            .filter(each -> each.timing() == Stage.Timing.TRANSITION)
+            .toList()
         : List.of();
   }
 
-  private void note(Play play, MigrationStep migrationStep) {
+  private void note(Play play, Stage migrationStep) {
     context.runInputs().events().add(new Event.Note(null, play.component(), migrationStep.text()));
   }
 }

@@ -10,7 +10,7 @@ import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.UpgradeRecord;
-import io.groundwork.agent.resource.UpgradeRecord.Stage;
+import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.controller.command.remove.RemoveDeadHostOperation;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.engine.RunScenario;
@@ -149,7 +149,7 @@ class KubernetesUpgradeTest {
   @Test
   void anInterruptedKubeadmIsRepeatedWithoutAnotherSnapshot() {
     KubernetesMembers.servers(cluster, "cp1", "1.34.3");
-    KubernetesMembers.interrupt(cluster, "cp1", Stage.STARTED);
+    KubernetesMembers.interrupt(cluster, "cp1", Milestone.STARTED);
     connect();
     needsAll();
 
@@ -161,7 +161,7 @@ class KubernetesUpgradeTest {
   @Test
   void aNodeWithItsNewKubeletIsOnlyReturnedToService() {
     KubernetesMembers.kubelet(cluster, "w1", "1.34.3");
-    KubernetesMembers.interrupt(cluster, "w1", Stage.RESTARTED);
+    KubernetesMembers.interrupt(cluster, "w1", Milestone.RESTARTED);
     finishControlPlanes();
     needs("w1", "no file " + UpgradeRecord.PATH);
 

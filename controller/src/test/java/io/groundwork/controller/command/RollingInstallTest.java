@@ -4,8 +4,8 @@ import static io.groundwork.controller.engine.RunScenario.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.report.Report.HostStates;
@@ -63,8 +63,8 @@ class RollingInstallTest extends InstallScenario {
     scenario
         .components
         .get("keeper")
-        .migrationSteps
-        .add(MigrationStep.of("the last step", List.of()).irreversible("There is no way back."));
+        .stages
+        .add(Stage.transition("the last step", List.of()).irreversible("There is no way back."));
     scenario.run(new InstallCommand(question -> !questions.add(question)));
 
     assertThat(questions).singleElement().asString().contains("There is no way back.");

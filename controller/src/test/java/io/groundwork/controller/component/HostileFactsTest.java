@@ -61,7 +61,7 @@ class HostileFactsTest {
               .as("phases of " + component.schema().name())
               .doesNotThrowAnyException();
           if (component instanceof ClusteredComponent clustered) {
-            assertThatCode(() -> clustered.migrationSteps(context))
+            assertThatCode(() -> clustered.stages(context))
                 .as("migration steps of " + component.schema().name())
                 .doesNotThrowAnyException();
           }

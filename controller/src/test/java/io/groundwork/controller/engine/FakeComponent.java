@@ -5,7 +5,6 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -16,6 +15,7 @@ import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -38,7 +38,7 @@ public class FakeComponent implements Component {
 
   final String name;
   public final List<Phase> phases = new ArrayList<>();
-  public final List<MigrationStep> migrationSteps = new ArrayList<>();
+  public final List<Stage> stages = new ArrayList<>();
   public @Nullable Gate rebuildGate;
   public final List<Finding> findings = new ArrayList<>();
   public final List<Gate> stopGates = new ArrayList<>();
@@ -183,8 +183,8 @@ public class FakeComponent implements Component {
     }
 
     @Override
-    public List<MigrationStep> migrationSteps(PlanContext planContext) {
-      return migrationSteps;
+    public List<Stage> stages(PlanContext planContext) {
+      return stages;
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.InstallCommand;
 import io.groundwork.controller.command.PlanCommand;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -41,8 +41,8 @@ class MigrationStepsTest {
     scenario.phase(
         keeper, "Start", false, null, List.of(scenario.open("keeper", "all", null)), COMPLETE);
     scenario.phase(scenario.component("broker", "keeper"), "Start", BROKER);
-    keeper.migrationSteps.add(
-        new MigrationStep(
+    keeper.stages.add(
+        Stage.transition(
             "a and b first",
             Set.of("a", "b"),
             List.of(

@@ -5,7 +5,6 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -20,6 +19,7 @@ import io.groundwork.controller.component.ProgramDirectory;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.ServiceUnit;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.UnitSandbox;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -153,7 +153,7 @@ public final class KafkaControllerComponent implements ClusteredComponent {
 
   /** Returns the steps of the whole cluster, because the controllers come first in the playbook. */
   @Override
-  public List<MigrationStep> migrationSteps(PlanContext planContext) {
+  public List<Stage> stages(PlanContext planContext) {
     return KafkaTransitions.steps(planContext);
   }
 

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka;
 
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.broker.KafkaPhases;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -25,8 +25,8 @@ final class KafkaTransitions {
   private KafkaTransitions() {}
 
   /** Returns the steps in their order; none if the cluster can change directly. */
-  static List<MigrationStep> steps(PlanContext planContext) {
-    List<MigrationStep> steps = new ArrayList<>();
+  static List<Stage> steps(PlanContext planContext) {
+    List<Stage> steps = new ArrayList<>();
     KafkaListeners.of(planContext)
         .steps()
         .forEach(listeners -> steps.add(encryption(planContext, listeners)));
@@ -34,7 +34,7 @@ final class KafkaTransitions {
     return steps;
   }
 
-  private static MigrationStep encryption(PlanContext planContext, KafkaListeners listeners) {
+  private static Stage encryption(PlanContext planContext, KafkaListeners listeners) {
     List<Phase> phases = new ArrayList<>();
     Controllers.of(planContext, listeners)
         .filter(all -> !all.separate().isEmpty())
@@ -44,7 +44,7 @@ final class KafkaTransitions {
         .ifPresent(all -> phases.addAll(new KafkaPhases(planContext, all).forTransition()));
     // A new topic without a spare replica would block the restarts that are still to come.
     phases.removeIf(phase -> phase.title().equals(TopicPhases.AFTER_RESTARTS));
-    return MigrationStep.of(listeners.describe(), phases);
+    return Stage.transition(listeners.describe(), phases);
   }
 
   /** Returns the name of the cluster: ZooKeeper's members belong to it as long as it uses them. */

@@ -7,9 +7,9 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.Maintenance;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,14 +90,14 @@ final class ClusterCertificates {
    * Returns the renewals. Control planes with expired certificates come first, together and without
    * gates before: they do not serve, and etcd may need all of them to start.
    */
-  List<Maintenance> maintenance() {
+  List<Stage> maintenance() {
     List<KubeNode> due = controlPlanes.stream().filter(ClusterCertificates::needsRenewal).toList();
     List<KubeNode> expired = due.stream().filter(ClusterCertificates::hasExpired).toList();
     List<KubeNode> interrupted =
         due.stream().filter(node -> node.has(KubernetesCertificates.STARTED)).toList();
     List<KubeNode> urgent =
         due.stream().filter(node -> expired.contains(node) || interrupted.contains(node)).toList();
-    List<Maintenance> renewals = new ArrayList<>();
+    List<Stage> renewals = new ArrayList<>();
     if (!urgent.isEmpty()) {
       List<KubeNode> others =
           expired.isEmpty() && urgent.size() == 1 ? others(urgent.get(0)) : List.of();
@@ -114,7 +114,7 @@ final class ClusterCertificates {
     return controlPlanes.stream().filter(other -> !other.equals(node)).toList();
   }
 
-  private static Maintenance renewal(List<KubeNode> nodes, List<Gate> gatesBefore) {
+  private static Stage renewal(List<KubeNode> nodes, List<Gate> gatesBefore) {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     nodes.forEach(node -> work.put(node.name(), List.of(new KubernetesCertificates(DAYS))));
     Phase phase =
@@ -124,7 +124,7 @@ final class ClusterCertificates {
             + String.join(", ", work.keySet())
             + " restarts with renewed certificates; 'groundwork kubeconfig' then writes renewed"
             + " credentials";
-    return new Maintenance(text, List.of(new Maintenance.Task(gatesBefore, phase)), false, null);
+    return Stage.maintenance(text, List.of(new Stage.Task(gatesBefore, phase))).postponable();
   }
 
   private static boolean needsRenewal(KubeNode node) {

@@ -10,10 +10,10 @@ import io.groundwork.agent.resource.KubeletUpgrade;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.UpgradeRecord;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.Maintenance;
-import io.groundwork.controller.component.Maintenance.Task;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.Stage.Task;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kubeadm.KubeadmSettings.ProgramArchive.Name;
 import io.groundwork.inventory.value.Version;
@@ -71,7 +71,7 @@ final class ClusterUpgrade {
   }
 
   /** Returns what is left to do; empty if all members have the inventory's version. */
-  Optional<Maintenance> maintenance() {
+  Optional<Stage> maintenance() {
     if (older.isEmpty()) {
       return Optional.empty();
     }
@@ -85,7 +85,8 @@ final class ClusterUpgrade {
       tasks.add(new Task(List.of(), phase("Clean up", node, leftovers(node), List.of())));
     }
     return Optional.of(
-        new Maintenance(text(), tasks, true, "The upgrade of Kubernetes cannot be taken back."));
+        Stage.maintenance(text(), tasks)
+            .irreversible("The upgrade of Kubernetes cannot be taken back."));
   }
 
   private String text() {
@@ -186,7 +187,7 @@ final class ClusterUpgrade {
     for (ProgramInstall program : archives(node, PROGRAMS)) {
       resources.add(new Archive.Reverted(program.home(from)));
     }
-    String record = new UpgradeRecord(from, to(node), UpgradeRecord.Stage.RESTARTED).text();
+    String record = new UpgradeRecord(from, to(node), UpgradeRecord.Milestone.RESTARTED).text();
     resources.add(new File.Reverted(UpgradeRecord.PATH, record));
     return resources;
   }

@@ -9,7 +9,6 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.HostRequirements;
-import io.groundwork.controller.component.Maintenance;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -17,6 +16,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kubeadm.KubeadmSettings.PackageSource;
 import io.groundwork.controller.component.kubeadm.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.KubernetesClusterSettings.SourceFile;
@@ -177,8 +177,8 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
 
   /** Certificates come first, because an upgrade needs a cluster that answers. */
   @Override
-  public List<Maintenance> maintenance(PlanContext planContext) {
-    List<Maintenance> work = new ArrayList<>();
+  public List<Stage> stages(PlanContext planContext) {
+    List<Stage> work = new ArrayList<>();
     KubernetesCluster.of(planContext)
         .ifPresent(
             cluster -> {

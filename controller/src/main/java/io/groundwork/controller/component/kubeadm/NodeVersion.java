@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kubeadm;
 
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.UpgradeRecord;
-import io.groundwork.agent.resource.UpgradeRecord.Stage;
+import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.inventory.value.Version;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +82,7 @@ record NodeVersion(KubeNode node) {
     return node.isMember()
         && node.settings().controlPlane()
         && record()
-            .map(record -> !record.hasReached(wanted().text(), Stage.CONFIGURED))
+            .map(record -> !record.hasReached(wanted().text(), Milestone.CONFIGURED))
             .orElseGet(() -> servers().stream().anyMatch(this::isOlderThanWanted));
   }
 

@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,13 +21,13 @@ record EncryptionChange(PlanContext planContext, Ensemble ensemble, ZooKeeperLis
   }
 
   /** Returns the intermediate states before the target. */
-  List<MigrationStep> migrationSteps() {
+  List<Stage> stages() {
     Set<String> hosts = ensemble.members().stream().map(Member::name).collect(Collectors.toSet());
-    List<MigrationStep> steps = new ArrayList<>();
+    List<Stage> steps = new ArrayList<>();
     for (ZooKeeperListeners step : listeners.steps()) {
       Ensemble.of(planContext, step)
           .map(then -> new ZooKeeperPhases(planContext, then).all())
-          .ifPresent(phases -> steps.add(new MigrationStep(step.describe(), hosts, phases)));
+          .ifPresent(phases -> steps.add(Stage.transition(step.describe(), hosts, phases)));
     }
     return steps;
   }

@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,8 +26,8 @@ record MembershipChange(
   }
 
   /** Returns the intermediate states before the target. */
-  List<MigrationStep> migrationSteps() {
-    List<MigrationStep> waypoints = new ArrayList<>();
+  List<Stage> stages() {
+    List<Stage> waypoints = new ArrayList<>();
     if (MembershipMode.wanted(ensemble).isFarFrom(MembershipMode.running(planContext, ensemble))) {
       waypoints.add(half());
     }
@@ -41,19 +41,19 @@ record MembershipChange(
               + " first, on the way to "
               + new TreeSet<>(states.get(states.size() - 1))
               + ": one member at a time, so that majorities always overlap";
-      waypoints.add(new MigrationStep(text, hosts, new ZooKeeperPhases(planContext, then).all()));
+      waypoints.add(Stage.transition(text, hosts, new ZooKeeperPhases(planContext, then).all()));
     }
     return waypoints;
   }
 
   /** Returns the intermediate state when dynamic reconfiguration is switched on or off. */
-  private MigrationStep half() {
+  private Stage half() {
     Set<String> hosts = ensemble.members().stream().map(Member::name).collect(Collectors.toSet());
     String text =
         "dynamic_reconfig is switched in two rolling restarts: the first adds the client ports to"
             + " the list of every member, so that members with and without dynamic_reconfig have"
             + " the same list";
-    return new MigrationStep(
+    return Stage.transition(
         text, hosts, new ZooKeeperPhases(planContext, ensemble, MembershipMode.PORTS).all());
   }
 

@@ -6,7 +6,6 @@ import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.takeover.TakeoverTarget.Role;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -19,6 +18,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ProgramDirectory;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.UnitSandbox;
 import io.groundwork.inventory.ComponentSchema;
@@ -179,13 +179,13 @@ public final class ZooKeeperComponent implements ClusteredComponent {
   }
 
   @Override
-  public List<MigrationStep> migrationSteps(PlanContext planContext) {
-    List<MigrationStep> steps = new ArrayList<>();
+  public List<Stage> stages(PlanContext planContext) {
+    List<Stage> steps = new ArrayList<>();
     Ensemble.of(planContext)
         .ifPresent(
             ensemble -> {
-              steps.addAll(MembershipChange.of(planContext, ensemble).migrationSteps());
-              steps.addAll(EncryptionChange.of(planContext, ensemble).migrationSteps());
+              steps.addAll(MembershipChange.of(planContext, ensemble).stages());
+              steps.addAll(EncryptionChange.of(planContext, ensemble).stages());
             });
     return steps;
   }

@@ -9,13 +9,13 @@ import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.FakeComponent;
@@ -95,8 +95,8 @@ class RebuildOperationTest {
     scenario
         .components
         .get("keeper")
-        .migrationSteps
-        .add(new MigrationStep("half way", Set.of("a"), List.of()));
+        .stages
+        .add(Stage.transition("half way", Set.of("a"), List.of()));
     run(NEW);
 
     assertThat(scenario.exit()).isEqualTo(3);
@@ -109,7 +109,7 @@ class RebuildOperationTest {
   @ValueSource(booleans = {true, false})
   void betweenStepsTheComponentsGateDecides(boolean isOpen) {
     FakeComponent keeper = scenario.components.get("keeper");
-    keeper.migrationSteps.add(new MigrationStep("half way", Set.of("a"), List.of()));
+    keeper.stages.add(Stage.transition("half way", Set.of("a"), List.of()));
     Verdict verdict = isOpen ? new Verdict.Pass("fits") : new Verdict.Never("another stage");
     keeper.rebuildGate =
         scenario.gate("keeper", "stage", null, false, new AtomicReference<>(verdict));

@@ -7,9 +7,9 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.InvalidInputException;
@@ -35,9 +35,9 @@ class EncryptionSwitchTest {
     return cluster;
   }
 
-  private static List<MigrationStep> steps(PlanContextBuilder cluster) {
+  private static List<Stage> steps(PlanContextBuilder cluster) {
     return ((ClusteredComponent) PlanContextBuilder.component(Kafka4Install.CONTROLLER))
-        .migrationSteps(cluster.planContext());
+        .stages(cluster.planContext());
   }
 
   private static List<String> listeners(List<Phase> phases, String file) {
@@ -74,9 +74,9 @@ class EncryptionSwitchTest {
   @Test
   void aRunningClusterOpensTheNewWayBeforeItClosesTheOldOne() {
     PlanContextBuilder cluster = secure(Kafka4Install.complete(), "required");
-    List<MigrationStep> steps = steps(cluster);
+    List<Stage> steps = steps(cluster);
     assertThat(steps)
-        .extracting(MigrationStep::text)
+        .extracting(Stage::text)
         .containsExactly(
             "members accept encrypted connections, too",
             "members use encrypted connections among themselves");
@@ -98,7 +98,7 @@ class EncryptionSwitchTest {
     assertThat(steps(cluster)).isEmpty();
     cluster.set("/components/security/encryption", "none");
     assertThat(steps(cluster))
-        .extracting(MigrationStep::text)
+        .extracting(Stage::text)
         .containsExactly("members no longer use encrypted connections among themselves");
   }
 

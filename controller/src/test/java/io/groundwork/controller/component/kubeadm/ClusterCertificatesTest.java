@@ -54,7 +54,7 @@ class ClusterCertificatesTest {
   /** Returns the hosts of each renewal, and the control planes that must be healthy before it. */
   private List<String> renewals() {
     return new KubeadmComponent()
-        .maintenance(cluster.planContext()).stream()
+        .stages(cluster.planContext()).stream()
             .map(
                 each ->
                     each.hosts()

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.UpgradeRecord;
-import io.groundwork.agent.resource.UpgradeRecord.Stage;
+import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.Maintenance;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
@@ -35,7 +35,7 @@ class UpgradePreflightTest {
     PlanContextBuilder cluster = KubernetesMembers.of("1.33.4", wanted);
 
     assertThat(problems(cluster)).isEmpty();
-    assertThat(new KubeadmComponent().maintenance(cluster.planContext())).hasSize(upgrades);
+    assertThat(new KubeadmComponent().stages(cluster.planContext())).hasSize(upgrades);
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ class UpgradePreflightTest {
   @CsvSource({"1.33.4, 1", "1.34.2, 1", "1.35.0, 1", "1.34.3, 0", "1.34.4, 0"})
   void anUnfinishedUpgradeEndsWithItsVersionOrALaterPatch(String wanted, int refusals) {
     PlanContextBuilder cluster = KubernetesMembers.of("1.33.4", wanted);
-    KubernetesMembers.interrupt(cluster, "cp1", Stage.STARTED);
+    KubernetesMembers.interrupt(cluster, "cp1", Milestone.STARTED);
 
     assertThat(problems(cluster))
         .filteredOn(problem -> problem.endsWith("1.34.3, and run install to finish it."))
@@ -69,7 +69,7 @@ class UpgradePreflightTest {
     PlanContextBuilder cluster = KubernetesMembers.of("1.33.4", "1.34.3");
     cluster.set("/hosts/w1/kubeadm/version", "1.33.4");
     assertThat(problems(cluster)).isEmpty();
-    assertThat(new KubeadmComponent().maintenance(cluster.planContext()).get(0).text())
+    assertThat(new KubeadmComponent().stages(cluster.planContext()).get(0).text())
         .endsWith("for its kubelet: cp1, cp2, cp3");
 
     cluster.set("/hosts/w1/kubeadm/version", "1.32.4");
@@ -103,7 +103,7 @@ class UpgradePreflightTest {
   void anArchiveOfTheFormerVersionClosesTheFirstGate() {
     PlanContextBuilder cluster = KubernetesMembers.of("1.33.4", "1.34.3");
     cluster.set("/components/kubeadm/archives", ARCHIVES);
-    Maintenance upgrade = new KubeadmComponent().maintenance(cluster.planContext()).get(0);
+    Stage upgrade = new KubeadmComponent().stages(cluster.planContext()).get(0);
 
     assertThat(upgrade.tasks().get(0).phase().gates())
         .hasSize(12)

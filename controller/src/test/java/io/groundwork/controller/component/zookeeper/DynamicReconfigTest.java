@@ -9,9 +9,9 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.ZooKeeperMembership;
 import io.groundwork.agent.resource.ZooKeeperSuperUser;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -105,10 +105,8 @@ class DynamicReconfigTest {
     return resources.stream().map(Resource::id).toList();
   }
 
-  private List<Set<String>> migrationSteps() {
-    return component.migrationSteps(cluster.planContext()).stream()
-        .map(MigrationStep::hosts)
-        .toList();
+  private List<Set<String>> stages() {
+    return component.stages(cluster.planContext()).stream().map(Stage::hosts).toList();
   }
 
   private List<Finding> errors() {
@@ -155,7 +153,7 @@ class DynamicReconfigTest {
   void aNewMemberStartsBeforeTheListAndTheFilesChange() {
     keepNodes(4);
     threeMembersRunning();
-    assertThat(migrationSteps()).isEmpty();
+    assertThat(stages()).isEmpty();
     assertThat(errors()).isEmpty();
     assertThat(component.phases(cluster.planContext()))
         .extracting(Phase::title)
@@ -174,7 +172,7 @@ class DynamicReconfigTest {
   @Test
   void twoMembersJoinOneAfterTheOther() {
     threeMembersRunning();
-    assertThat(migrationSteps()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
+    assertThat(stages()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
   }
 
   @Test
@@ -183,7 +181,7 @@ class DynamicReconfigTest {
       runningWithDynamicList(id, new int[] {1, 2, 3}, new int[] {1, 2, 3, 4});
     }
     runningWithDynamicList(4, new int[] {1, 2, 3, 4}, new int[] {1, 2, 3, 4});
-    assertThat(migrationSteps()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
+    assertThat(stages()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
     assertThat(errors()).isEmpty();
   }
 
@@ -194,14 +192,14 @@ class DynamicReconfigTest {
       runningWithStaticList(id, "");
     }
     assertThat(errors()).isEmpty();
-    MigrationStep half = component.migrationSteps(cluster.planContext()).get(0);
+    Stage half = component.stages(cluster.planContext()).get(0);
     assertThat(half.hosts()).containsExactlyInAnyOrder("node1", "node2", "node3");
     assertThat(half.text()).contains("two rolling restarts");
     assertThat(cfg(half)).contains("server.3=10.77.0.13:2888:3888:participant;2181");
     assertThat(half.phases()).extracting(Phase::title).doesNotContain("Members");
   }
 
-  private static String cfg(MigrationStep migrationStep) {
+  private static String cfg(Stage migrationStep) {
     return migrationStep.phases().stream()
         .flatMap(phase -> phase.resourcesByHost().getOrDefault("node1", List.of()).stream())
         .filter(resource -> resource.id().equals("file " + CFG))
@@ -215,9 +213,9 @@ class DynamicReconfigTest {
     runningWithStaticList(1, ":participant;2181");
     runningWithStaticList(2, ":participant;2181");
     runningWithDynamicList(3, new int[] {1, 2, 3}, new int[] {1, 2, 3});
-    assertThat(migrationSteps()).isEmpty();
+    assertThat(stages()).isEmpty();
     runningWithStaticList(1, "");
-    assertThat(migrationSteps()).hasSize(1);
+    assertThat(stages()).hasSize(1);
   }
 
   @Test
@@ -226,7 +224,7 @@ class DynamicReconfigTest {
     threeMembersRunning();
     cluster.set("/components/zookeeper/dynamic_reconfig", "false");
     assertThat(errors()).isEmpty();
-    assertThat(migrationSteps()).hasSize(1);
+    assertThat(stages()).hasSize(1);
     assertThat(resources("Finish", "node1")).hasSize(2);
     cluster.facts("node1").directory("/var/lib/groundwork/zookeeper", "super");
     assertThat(resources("Finish", "node1"))

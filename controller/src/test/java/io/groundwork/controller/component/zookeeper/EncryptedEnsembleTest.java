@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -66,12 +66,12 @@ class EncryptedEnsembleTest {
     running("PLAINTEXT://10.77.0.11:9092", "clientPort=2181");
   }
 
-  private List<MigrationStep> steps(String component) {
+  private List<Stage> steps(String component) {
     return ((ClusteredComponent) PlanContextBuilder.component(component))
-        .migrationSteps(cluster.planContext());
+        .stages(cluster.planContext());
   }
 
-  private static String content(MigrationStep step, String path) {
+  private static String content(Stage step, String path) {
     return step.phases().stream()
         .flatMap(phase -> phase.resourcesByHost().getOrDefault("node1", List.of()).stream())
         .filter(resource -> resource.id().equals("file " + path))
@@ -122,7 +122,7 @@ class EncryptedEnsembleTest {
   @Test
   void aRunningEnsembleKeepsTheUnencryptedPortUntilBrokersHaveMoved() {
     runningUnencrypted();
-    List<MigrationStep> steps = steps("zookeeper");
+    List<Stage> steps = steps("zookeeper");
     assertThat(steps).hasSize(2);
     assertThat(content(steps.get(0), CFG))
         .contains("clientPort=2181\n", "secureClientPort=2182\n")
@@ -149,7 +149,7 @@ class EncryptedEnsembleTest {
     running("CERTIFICATE://10.77.0.11:9095", OWN_KEY, "sslQuorum=true");
     encryption("none");
     assertThat(steps("zookeeper"))
-        .extracting(MigrationStep::text)
+        .extracting(Stage::text)
         .containsExactly(
             "members accept unencrypted connections, too",
             "members no longer use encrypted connections among themselves");

@@ -3,7 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -39,10 +39,8 @@ class MembershipChangeTest {
     }
   }
 
-  private List<Set<String>> migrationSteps() {
-    return component.migrationSteps(cluster.planContext()).stream()
-        .map(MigrationStep::hosts)
-        .toList();
+  private List<Set<String>> stages() {
+    return component.stages(cluster.planContext()).stream().map(Stage::hosts).toList();
   }
 
   private List<Finding> errors() {
@@ -51,16 +49,16 @@ class MembershipChangeTest {
 
   @Test
   void fiveNewMachinesStartTogether() {
-    assertThat(migrationSteps()).isEmpty();
+    assertThat(stages()).isEmpty();
     assertThat(errors()).isEmpty();
   }
 
   @Test
   void anEnsembleGrowsFromThreeToFiveByWayOfFour() {
     threeMembersRunning();
-    assertThat(migrationSteps()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
+    assertThat(stages()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
     assertThat(errors()).isEmpty();
-    MigrationStep four = component.migrationSteps(cluster.planContext()).get(0);
+    Stage four = component.stages(cluster.planContext()).get(0);
     assertThat(four.text()).contains("[1, 2, 3, 4] first").contains("[1, 2, 3, 4, 5]");
     String cfg =
         four.phases().stream()
@@ -75,7 +73,7 @@ class MembershipChangeTest {
   void aSingleNewMemberNeedsNoIntermediateState() {
     cluster.remove("/hosts/node5");
     threeMembersRunning();
-    assertThat(migrationSteps()).isEmpty();
+    assertThat(stages()).isEmpty();
     assertThat(errors()).isEmpty();
   }
 
@@ -83,14 +81,14 @@ class MembershipChangeTest {
   void theRunningListOverridesANewerFile() {
     threeMembersRunning();
     running(1, list(1, 2, 3, 4), list(1, 2, 3));
-    assertThat(migrationSteps()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
+    assertThat(stages()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
   }
 
   @Test
   void aStoppedMemberThatTheOthersDoNotListIsIgnored() {
     threeMembersRunning();
     cluster.facts("node4").file(CFG, list(1, 2, 3, 4, 5));
-    assertThat(migrationSteps()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
+    assertThat(stages()).containsExactly(Set.of("node1", "node2", "node3", "node4"));
     assertThat(errors()).isEmpty();
   }
 
@@ -102,7 +100,7 @@ class MembershipChangeTest {
         .singleElement()
         .satisfies(e -> assertThat(e.check()).isEqualTo("zookeeper-members"))
         .satisfies(e -> assertThat(e.why()).contains("majorities may not overlap"));
-    assertThat(migrationSteps()).isEmpty();
+    assertThat(stages()).isEmpty();
   }
 
   @Test

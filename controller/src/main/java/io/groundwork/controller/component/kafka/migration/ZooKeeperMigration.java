@@ -5,11 +5,11 @@ import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.resource.KafkaControllerRetired;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceUnit;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.broker.KafkaPhases;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -97,7 +97,7 @@ public final class ZooKeeperMigration {
   }
 
   /** Returns the steps to the inventory's stage. */
-  public List<MigrationStep> steps() {
+  public List<Stage> steps() {
     if (!isPending(state)) {
       return List.of();
     }
@@ -131,12 +131,12 @@ public final class ZooKeeperMigration {
     };
   }
 
-  private List<MigrationStep> toMigrating() {
-    List<MigrationStep> steps = new ArrayList<>();
+  private List<Stage> toMigrating() {
+    List<Stage> steps = new ArrayList<>();
     if (state.hasOnlyZooKeeperBrokers()) {
       Version version = brokers.all().get(0).settings().version();
       steps.add(
-          MigrationStep.of(
+          Stage.transition(
               "the brokers get Kafka "
                   + version
                   + " and the inventory's settings, if they lack them",
@@ -165,7 +165,7 @@ public final class ZooKeeperMigration {
     return steps;
   }
 
-  private MigrationStep toKraft() {
+  private Stage toKraft() {
     List<Phase> phases = new ArrayList<>();
     if (!state.isWayBackClosed()) {
       List<Gate> gates = new ArrayList<>();
@@ -180,16 +180,15 @@ public final class ZooKeeperMigration {
     }
     phases.addAll(controllerPhases());
     phases.add(gates(reached(Point.FINISHED)));
-    MigrationStep step =
-        compared("the controllers leave ZooKeeper: the way back closes for good", phases);
+    Stage step = compared("the controllers leave ZooKeeper: the way back closes for good", phases);
     return state.isWayBackClosed()
         ? step
         : step.irreversible(
             "This ends the migration: there is no way back to ZooKeeper afterwards.");
   }
 
-  private List<MigrationStep> wayBack() {
-    List<MigrationStep> steps = new ArrayList<>();
+  private List<Stage> wayBack() {
+    List<Stage> steps = new ArrayList<>();
     boolean haveCopied =
         !state.isGoingBack() && (state.hasKraftBroker() || state.hasOnlyBridgedBrokers());
     if (haveCopied) {
@@ -210,7 +209,7 @@ public final class ZooKeeperMigration {
   }
 
   /** The cluster has no controller between the stop and the hand-over, so nothing else is there. */
-  private MigrationStep handOver(boolean areAllServing) {
+  private Stage handOver(boolean areAllServing) {
     Brokers former = withZooKeeper();
     Gate upToDate = new ZooKeeperUpToDate(former, records);
     InZooKeeper ensemble = records.ensemble();
@@ -228,7 +227,7 @@ public final class ZooKeeperMigration {
     String text =
         "the controllers stop, a broker takes their place, and their directories are renamed";
     if (!areAllServing) {
-      return MigrationStep.of(text, phases);
+      return Stage.transition(text, phases);
     }
     phases.add(gates(new OneController(former)));
     return compared(text, phases);
@@ -262,15 +261,15 @@ public final class ZooKeeperMigration {
   }
 
   /** Returns a step between two readings of the contents, unless no broker can answer before it. */
-  private MigrationStep compared(String text, List<Phase> phases) {
+  private Stage compared(String text, List<Phase> phases) {
     if (brokers.launches().stream().noneMatch(Launch::isListening)) {
-      return MigrationStep.of(text, phases);
+      return Stage.transition(text, phases);
     }
     ContentComparison comparison = new ContentComparison(brokers);
     List<Phase> all = new ArrayList<>(phases);
     all.add(0, gates(comparison.before()));
     all.add(gates(comparison.after()));
-    return MigrationStep.of(text, all);
+    return Stage.transition(text, all);
   }
 
   private Brokers withZooKeeper() {

@@ -3,7 +3,7 @@ package io.groundwork.controller.component.kafka.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.KafkaClusterSettings;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
@@ -72,7 +72,7 @@ class MigrationPlanTest {
   void onlyTheControllersRestartAtTheEndAndTheUserIsAsked() {
     lab.install("migrating").want("kraft");
     assertThat(lab.steps())
-        .extracting(MigrationStep::consequence)
+        .extracting(Stage::consequence)
         .singleElement()
         .asString()
         .contains("no way back");

@@ -9,9 +9,9 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.ClusteredComponent.MigrationStep;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.ServiceUnit;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
@@ -98,9 +98,9 @@ final class SimulatedMigration {
     return this;
   }
 
-  List<MigrationStep> steps() {
+  List<Stage> steps() {
     return ((ClusteredComponent) PlanContextBuilder.component(Controllers.NAME))
-        .migrationSteps(cluster.planContext());
+        .stages(cluster.planContext());
   }
 
   /** Returns the errors of the preflight checks about the migration. */
