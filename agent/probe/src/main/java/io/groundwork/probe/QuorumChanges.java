@@ -4,6 +4,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.ClientErrors.UnansweredException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +19,6 @@ import org.apache.kafka.common.Uuid;
 
 /** Reads and changes the controllers of a Kafka cluster without ZooKeeper. */
 final class QuorumChanges {
-  private static final String LISTENER = "CONTROLLER";
-  private static final String ENCRYPTED_LISTENER = "CONTROLLER_TLS";
 
   /** A controller that had the newest metadata within this time has caught up. */
   private static final long CAUGHT_UP_MILLIS = 3000;
@@ -34,7 +34,10 @@ final class QuorumChanges {
   }
 
   Answer.Quorum read() throws UnansweredException, InterruptedException {
-    QuorumInfo info = client.describeQuorum(deadline);
+    return quorum(client.describeQuorum(deadline));
+  }
+
+  private static Answer.Quorum quorum(QuorumInfo info) {
     // The active controller reports its own clock as the time when it had the newest metadata.
     long now =
         info.voters().stream()
@@ -70,11 +73,14 @@ final class QuorumChanges {
   /** Makes a running controller a voter once it has caught up. */
   Answer add(KafkaQuery.AddVoter query) throws UnansweredException, InterruptedException {
     return repeat(
-        quorum -> {
+        info -> {
+          Answer.Quorum quorum = quorum(info);
           Optional<QuorumMember> voter = find(quorum.voters(), query.id());
           if (voter.isPresent() && voter.get().directory().equals(query.directory())) {
             return true;
           }
+          RaftVoterEndpoint endpoint = endpoint(query);
+          requireListener(info, query);
           if (quorum.observers().stream().noneMatch(member -> isReady(member, query))) {
             throw new UnansweredException(
                 "controller " + query.id() + " has not caught up with the active one", false);
@@ -83,9 +89,28 @@ final class QuorumChanges {
               voter.isPresent()
                   ? AdminFutures.get(
                       remove(voter.get()), "removing the voter with the former disk", deadline)
-                  : AdminFutures.get(addition(query), "adding the voter", deadline);
+                  : AdminFutures.get(addition(query, endpoint), "adding the voter", deadline);
           return false;
         });
+  }
+
+  /**
+   * Kafka adds only a voter with the active controller's listener, but removes any. So this is
+   * checked before the former vote is removed.
+   */
+  private static void requireListener(QuorumInfo info, KafkaQuery.AddVoter query)
+      throws UnansweredException {
+    QuorumInfo.Node leader = info.nodes().get(info.leaderId());
+    List<String> names =
+        leader == null
+            ? List.of()
+            : leader.endpoints().stream().map(RaftVoterEndpoint::listener).toList();
+    if (!names.isEmpty() && !names.contains(query.listener())) {
+      throw new UnansweredException(
+          "controller %d has the listener %s, but the active controller has %s. Give all controllers the same controller.listener.names"
+              .formatted(query.id(), query.listener(), String.join(", ", names)),
+          true);
+    }
   }
 
   private static boolean isReady(QuorumMember member, KafkaQuery.AddVoter query) {
@@ -98,8 +123,8 @@ final class QuorumChanges {
   /** Removes a controller from the voters. */
   Answer remove(KafkaQuery.RemoveVoter query) throws UnansweredException, InterruptedException {
     return repeat(
-        quorum -> {
-          Optional<QuorumMember> voter = find(quorum.voters(), query.id());
+        info -> {
+          Optional<QuorumMember> voter = find(quorum(info).voters(), query.id());
           if (voter.isPresent()) {
             Void unused = AdminFutures.get(remove(voter.get()), "removing the voter", deadline);
           }
@@ -111,7 +136,7 @@ final class QuorumChanges {
   private interface Attempt {
 
     /** Returns whether the voters are as wanted; if not, changes them. */
-    boolean isComplete(Answer.Quorum quorum) throws UnansweredException, InterruptedException;
+    boolean isComplete(QuorumInfo info) throws UnansweredException, InterruptedException;
   }
 
   /**
@@ -121,9 +146,9 @@ final class QuorumChanges {
   private Answer repeat(Attempt attempt) throws UnansweredException, InterruptedException {
     while (true) {
       try {
-        Answer.Quorum quorum = read();
-        if (attempt.isComplete(quorum)) {
-          return new Answer.Text("voters: " + ids(quorum));
+        QuorumInfo info = client.describeQuorum(deadline);
+        if (attempt.isComplete(info)) {
+          return new Answer.Text("voters: " + ids(quorum(info)));
         }
       } catch (UnansweredException e) {
         if (e.isPermanent() || e.isClientUnusable() || deadline.isExpired()) {
@@ -134,18 +159,27 @@ final class QuorumChanges {
     }
   }
 
-  private KafkaFuture<Void> addition(KafkaQuery.AddVoter query) {
-    boolean isEncrypted = query.endpoint().startsWith(KafkaClientProperties.ENCRYPTED);
-    String address = query.endpoint().replace(KafkaClientProperties.ENCRYPTED, "");
-    int colon = address.lastIndexOf(':');
-    String host = address.substring(0, colon).replace("[", "").replace("]", "");
-    int port = Integer.parseInt(address.substring(colon + 1));
+  private static RaftVoterEndpoint endpoint(KafkaQuery.AddVoter query) throws UnansweredException {
+    int colon = query.endpoint().lastIndexOf(':');
+    String host = query.endpoint().substring(0, colon).replace("[", "").replace("]", "");
+    try {
+      return new RaftVoterEndpoint(
+          query.listener(),
+          host.isEmpty() ? InetAddress.getLocalHost().getCanonicalHostName() : host,
+          Integer.parseInt(query.endpoint().substring(colon + 1)));
+    } catch (UnknownHostException e) {
+      throw new UnansweredException(
+          "the machine cannot resolve its own name ("
+              + e.getMessage()
+              + "). Set advertised.listeners of the controller",
+          true);
+    }
+  }
+
+  private KafkaFuture<Void> addition(KafkaQuery.AddVoter query, RaftVoterEndpoint endpoint) {
     return client
         .admin()
-        .addRaftVoter(
-            query.id(),
-            Uuid.fromString(query.directory()),
-            Set.of(new RaftVoterEndpoint(isEncrypted ? ENCRYPTED_LISTENER : LISTENER, host, port)))
+        .addRaftVoter(query.id(), Uuid.fromString(query.directory()), Set.of(endpoint))
         .all();
   }
 

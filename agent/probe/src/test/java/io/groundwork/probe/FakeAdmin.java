@@ -48,6 +48,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
@@ -60,6 +61,10 @@ final class FakeAdmin {
   final Map<Integer, ReplicaState> voters = new TreeMap<>();
 
   final Map<Integer, ReplicaState> observers = new TreeMap<>();
+
+  /** The listener of the active controller. Kafka adds no voter without it. */
+  String listener = "CONTROLLER";
+
   final Map<String, TopicDescription> topics = new LinkedHashMap<>();
   final Map<String, Short> features = new TreeMap<>();
   final Map<ConfigResource, List<ConfigEntry>> settings = new HashMap<>();
@@ -159,13 +164,21 @@ final class FakeAdmin {
                 1L,
                 List.copyOf(voters.values()),
                 List.copyOf(observers.values()),
-                Map.of()),
+                Map.of(
+                    3000,
+                    create(
+                        QuorumInfo.Node.class,
+                        3000,
+                        List.of(new RaftVoterEndpoint(listener, "c", 9093))))),
         "");
   }
 
   private Object add(int id, Uuid directory, Object endpoints) {
     RaftVoterEndpoint at = (RaftVoterEndpoint) ((Collection<?>) endpoints).iterator().next();
     String what = "add " + id + " at " + at.host() + " " + at.port() + " " + at.listener();
+    if (!at.listener().equals(listener)) {
+      refusals.add(new InvalidRequestException("the request has no endpoint for " + listener));
+    }
     return create(
         AddRaftVoterResult.class,
         change(

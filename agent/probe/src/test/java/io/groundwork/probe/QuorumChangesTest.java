@@ -32,8 +32,12 @@ class QuorumChangesTest {
   }
 
   private Answer add(int millis) throws Exception {
+    return add("CONTROLLER", "[fd00::1]:9093", millis);
+  }
+
+  private Answer add(String listener, String endpoint, int millis) throws Exception {
     KafkaQuery.AddVoter query =
-        new KafkaQuery.AddVoter("c:9093", 3001, DISK.toString(), "[fd00::1]:9093", millis);
+        new KafkaQuery.AddVoter("c:9093", 3001, DISK.toString(), listener, endpoint, millis);
     return new QuorumChanges(client, new QueryDeadline(millis)).add(query);
   }
 
@@ -59,6 +63,27 @@ class QuorumChangesTest {
     assertThat(cluster.changes)
         .containsExactly("remove 3001", "add 3001 at fd00::1 9093 CONTROLLER");
     assertThat(cluster.voters.get(3001).replicaDirectoryId()).isEqualTo(DISK);
+  }
+
+  @Test
+  void aVoterIsAddedUnderTheListenerOfItsQuorum() throws Exception {
+    cluster.listener = "CTRL";
+
+    assertThat(add("CTRL", "b.example:9093", LONG))
+        .isEqualTo(new Answer.Text("voters: [3000, 3001, 3002]"));
+    assertThat(cluster.changes).containsExactly("remove 3001", "add 3001 at b.example 9093 CTRL");
+  }
+
+  @Test
+  void aVoterThatKafkaWouldNotAddKeepsItsFormerVote() {
+    cluster.listener = "CTRL";
+
+    assertThatThrownBy(() -> add(LONG))
+        .hasMessageStartingWith(
+            "controller 3001 has the listener CONTROLLER, but the active controller has CTRL")
+        .isInstanceOfSatisfying(
+            UnansweredException.class, e -> assertThat(e.isPermanent()).isTrue());
+    assertThat(cluster.changes).isEmpty();
   }
 
   @Test

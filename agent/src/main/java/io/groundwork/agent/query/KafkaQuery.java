@@ -101,9 +101,17 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
    * @param controllers host:port of the controllers, separated by commas
    * @param id the node id of the new voter
    * @param directory the directory id in its meta.properties
-   * @param endpoint its host:port
+   * @param listener the name of the listener that the controllers use among themselves
+   * @param endpoint where the others reach that listener, as host:port. Without a host it is the
+   *     canonical name of this machine, as in Kafka's own properties.
    */
-  record AddVoter(String controllers, int id, String directory, String endpoint, int timeoutMillis)
+  record AddVoter(
+      String controllers,
+      int id,
+      String directory,
+      String listener,
+      String endpoint,
+      int timeoutMillis)
       implements KafkaQuery {}
 
   /**

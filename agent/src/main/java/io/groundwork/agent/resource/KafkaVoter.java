@@ -13,13 +13,19 @@ import java.nio.charset.StandardCharsets;
  * run.
  *
  * @param controller the node id of the controller
- * @param endpoint its address as host:port
+ * @param listener the name of the listener that the controllers use among themselves
+ * @param endpoint where the others reach it, as {@link KafkaQuery.AddVoter} takes it
  * @param directory its data directory
  * @param controllers the addresses of all controllers as host:port, separated by commas
  * @param record the file that remembers the directory id
  */
 public record KafkaVoter(
-    int controller, String endpoint, String directory, String controllers, String record)
+    int controller,
+    String listener,
+    String endpoint,
+    String directory,
+    String controllers,
+    String record)
     implements Resource {
   private static final String KEY = "directory.id=";
   private static final int MOST = 4096;
@@ -71,7 +77,8 @@ public record KafkaVoter(
       throw new IOException(directory + " is not formatted, or has no directory.id");
     }
     String unused =
-        node.change(new KafkaQuery.AddVoter(controllers, controller, present, endpoint, MILLIS));
+        node.change(
+            new KafkaQuery.AddVoter(controllers, controller, present, listener, endpoint, MILLIS));
     node.write(record, (present + "\n").getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
   }
 }

@@ -129,7 +129,12 @@ class ResourceRulesTest {
             "cluster1",
             List.of()),
         new KafkaVoter(
-            3000, "10.77.0.11:9093", "/var/lib/kafka", "10.77.0.11:9093", "/var/lib/groundwork/v"),
+            3000,
+            "CONTROLLER",
+            "10.77.0.11:9093",
+            "/var/lib/kafka",
+            "10.77.0.11:9093",
+            "/var/lib/groundwork/v"),
         new KafkaControllerRetired(
             "kafka-controller.service",
             "/var/lib/kafka-controller",

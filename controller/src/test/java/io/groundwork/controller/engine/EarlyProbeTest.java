@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Covers the upload of the probe to hosts whose changes need it. */
 class EarlyProbeTest {
   private static final File FILE = RunScenario.file("/first");
-  private static final KafkaVoter VOTER = new KafkaVoter(1, "a:9093", "/data", "a:9093", "/voter");
+  private static final KafkaVoter VOTER =
+      new KafkaVoter(1, "CONTROLLER", "a:9093", "/data", "a:9093", "/voter");
   private final RunScenario scenario = new RunScenario();
 
   @Test

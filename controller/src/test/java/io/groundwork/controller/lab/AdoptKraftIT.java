@@ -9,10 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes over clusters without ZooKeeper that have static voters, and upgrades them to Kafka 4. */
+/**
+ * Takes over clusters without ZooKeeper with static or dynamic voters, and upgrades or rebuilds
+ * them.
+ */
 @UnderLoad
 @Tag(Suite.ADOPTED_KRAFT)
 @OnLab(value = LabState.BARE, eachTest = true)
@@ -51,6 +56,34 @@ class AdoptKraftIT {
     cluster.assertOursAfterReboot("kafka", "kafka-controller");
 
     upgradeUnderLoad(cluster);
+  }
+
+  @Test
+  void aControllerOfADynamicQuorumGetsItsVoteBackUnderItsListenerAndName() throws Exception {
+    HandmadeCluster cluster = HandmadeCluster.make(lab, "dynamic");
+    CommandOutput adopted = cluster.adopt().expectExit(0);
+    cluster.run("install").expectExit(0);
+
+    lab.asRoot(
+        "node2", "systemctl stop kafka-controller && find /data/controller -mindepth 1 -delete");
+    cluster.run("rebuild", "--host", "node2").expectExit(0);
+
+    String disk =
+        lab.asRoot("node2", "sed -n s/^directory.id=//p /data/controller/meta.properties");
+    try (Admin admin = Admin.create(cluster.client())) {
+      QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
+      assertThat(quorum.voters())
+          .hasSize(3)
+          .filteredOn(voter -> voter.replicaId() == 102)
+          .extracting(voter -> voter.replicaDirectoryId().toString())
+          .containsExactly(disk.strip());
+      assertThat(quorum.nodes().get(102).endpoints())
+          .containsExactly(new RaftVoterEndpoint("CTRL", "vote2.site.test", 9093));
+    }
+    cluster.run("verify").expectExit(0);
+    cluster.assertContents();
+    assertThat(adopted.out())
+        .contains("min.insync.replicas=1 is in force, although the file has min.insync.replicas=2");
   }
 
   private void upgradeUnderLoad(HandmadeCluster cluster) throws Exception {

@@ -101,7 +101,7 @@ final class Adoption {
       draft.add(broker, settings);
     }
     for (FoundMember controller : cluster.controllers()) {
-      draft.add(controller, reader(cluster, controller).controller());
+      draft.add(controller, reader(cluster, controller).controller(reports));
     }
     draft.topics(new TopicLines(cluster, reports, review).lines());
   }

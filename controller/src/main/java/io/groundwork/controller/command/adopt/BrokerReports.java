@@ -21,11 +21,13 @@ import java.util.TreeMap;
  *
  * @param registered the host under which other brokers reach each one, by id
  * @param settings of each broker, by id, without Kafka's defaults
+ * @param voters the addresses of a dynamic quorum's voters as host:port, by ID/LISTENER
  */
 record BrokerReports(
     Map<Integer, String> registered,
     Map<Integer, List<Answer.Setting>> settings,
-    SortedMap<String, TopicState> topics) {
+    SortedMap<String, TopicState> topics,
+    Map<String, String> voters) {
 
   /** Topics in one answer, which has a limited size. */
   private static final int BATCH = 500;
@@ -35,7 +37,7 @@ record BrokerReports(
   /** Asks the cluster, and ends the run unless its brokers are those that were found. */
   static BrokerReports read(FormerCluster cluster, Questions questions, Membership membership) {
     if (cluster.brokers().isEmpty()) {
-      return new BrokerReports(Map.of(), Map.of(), new TreeMap<>());
+      return new BrokerReports(Map.of(), Map.of(), new TreeMap<>(), Map.of());
     }
     Map<Integer, String> registered =
         cluster.isKraft() ? registry(cluster, questions) : znodes(cluster, questions);
@@ -50,11 +52,27 @@ record BrokerReports(
             .sorted()
             .toList());
     questions.review().endIfRefused();
-    return new BrokerReports(registered, settings(cluster, questions), topics);
+    return new BrokerReports(
+        registered, settings(cluster, questions), topics, voters(cluster, questions));
   }
 
   List<Answer.Setting> of(FoundMember broker) {
     return settings.getOrDefault(broker.id(), List.of());
+  }
+
+  /** Only a dynamic quorum stores its voters; for a static one, the answer is a failure. */
+  private static Map<String, String> voters(FormerCluster cluster, Questions questions) {
+    for (FoundMember member : cluster.kafka()) {
+      if (member.process().isController() && member.version().atLeast("3.9")) {
+        KafkaQuery.StoredVoters query =
+            new KafkaQuery.StoredVoters(
+                member.kraft().metadataDirectory().realPath(), Questions.MILLIS);
+        if (questions.ask(member.host(), query) instanceof Answer.Tree voters) {
+          return voters.data();
+        }
+      }
+    }
+    return Map.of();
   }
 
   private static FormerHost from(FormerCluster cluster) {

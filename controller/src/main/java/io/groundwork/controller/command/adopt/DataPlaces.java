@@ -4,6 +4,7 @@ import io.groundwork.agent.former.FormerProcess.Data;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.controller.component.SettingRules;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +78,11 @@ final class DataPlaces {
       review.warn(
           member.host(),
           "data-place",
-          "the data of " + member.product() + " are in " + data.realPath(),
+          (member.component().equals(Controllers.NAME)
+                  ? "the cluster's metadata"
+                  : "the data of " + member.product())
+              + " are in "
+              + data.realPath(),
           reason,
           "The inventory has " + place + ": install moves them while the member is stopped.");
     }

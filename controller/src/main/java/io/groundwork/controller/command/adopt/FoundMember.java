@@ -132,7 +132,8 @@ record FoundMember(FormerHost host, FormerProcess process) {
             process.pid(),
             process.invocation().user(),
             process.configuration().path(),
-            String.join(", ", process.data().stream().map(FormerProcess.Data::path).toList()),
+            String.join(
+                ", ", process.data().stream().map(FormerProcess.Data::path).distinct().toList()),
             starters.isEmpty() ? "by hand" : "by " + String.join(", ", starters));
   }
 

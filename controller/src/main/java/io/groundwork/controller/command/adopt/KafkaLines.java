@@ -1,19 +1,18 @@
 package io.groundwork.controller.command.adopt;
 
-import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.kafka.PropertyOverrides;
+import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.controller.FormerKraft;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -43,23 +42,36 @@ record KafkaLines(
           "share.coordinator.state.topic.min.isr");
 
   Map<String, String> ofBroker(BrokerReports reports) {
-    Map<String, String> lines = new TreeMap<>(member.listeners().properties());
-    applyStored(lines, reports.of(member));
+    StoredValues stored = StoredValues.of(member, reports);
+    stored.report(settings, review);
+    Map<String, String> lines = stored.inForce();
     pinAdvertisedName(lines, reports.registered().getOrDefault(member.id(), ""));
-    return select(new KeptListeners(lines).forInventory(member.host().name(), address()), Set.of());
+    pinVoterName(lines, reports);
+    return select(
+        new KeptListeners(lines).forInventory(member.host().name(), address()),
+        Set.copyOf(stored.names()));
   }
 
   /** A default stays where the controller would otherwise get the brokers' value. */
-  Map<String, String> ofController() {
+  Map<String, String> ofController(BrokerReports reports) {
     FoundMember broker =
         cluster.brokers().stream()
             .min(
                 Comparator.comparing((FoundMember each) -> !each.host().equals(member.host()))
                     .thenComparing(each -> each.host().name()))
             .orElseThrow();
+    Map<String, String> ofBroker = StoredValues.of(broker, reports).inForce();
+    Map<String, String> lines =
+        member.kraft().controllerProperties(ofBroker, member.host().name(), address());
+    for (String name : lines.keySet()) {
+      if (!member.properties().containsKey(name)) {
+        settings.comments.put(
+            name, "the default, which it runs with; it would get the brokers' value");
+      }
+    }
+    pinVoterName(lines, reports);
     return select(
-        member.kraft().controllerProperties(broker.properties(), member.host().name(), address()),
-        broker.properties().keySet());
+        new KeptListeners(lines).forInventory(member.host().name(), address()), ofBroker.keySet());
   }
 
   private String address() {
@@ -128,44 +140,6 @@ record KafkaLines(
     return true;
   }
 
-  /** Values that are stored in the cluster win over the file, so the inventory must agree. */
-  private void applyStored(Map<String, String> lines, List<Setting> reported) {
-    List<Setting> stored =
-        reported.stream()
-            .filter(
-                each -> each.source() != Setting.Source.START && !each.name().contains("throttled"))
-            .toList();
-    Map<String, String> file = new TreeMap<>(lines);
-    for (PropertyOverrides.OverridingValue each : PropertyOverrides.find(file, stored)) {
-      String name = each.setting().name();
-      String value = each.setting().value();
-      if (value == null) {
-        review.warn(
-            member.host(),
-            "stored-setting",
-            "a hidden value of " + name + " is stored in the cluster",
-            "it takes precedence over " + each.property() + " of the file, and verify reports that",
-            "Put the value into the inventory, and delete the stored one with kafka-configs.sh.");
-      } else if (!settings.comments.containsKey(name)) {
-        if (KafkaProperties.withoutListener(name).equals(name)) {
-          lines.remove(each.property());
-        }
-        lines.put(name, value);
-        settings.comments.put(
-            name, "stored in the cluster; the file had " + each.property() + "=" + each.wanted());
-      }
-    }
-    for (Setting each : stored) {
-      if (!lines.containsKey(each.name())) {
-        settings.remarks.add(
-            "Stored in the cluster, where it stays: "
-                + each.name()
-                + "="
-                + (each.value() == null ? "..." : each.value()));
-      }
-    }
-  }
-
   /**
    * Writes down the name that a broker advertises by default. Java derives it from /etc/hosts, to
    * which Groundwork adds the hosts.
@@ -185,6 +159,35 @@ record KafkaLines(
             .map(entry -> entry.replace("://:", "://" + IpAddresses.bracketed(registered) + ":"))
             .collect(Collectors.joining(",")));
     settings.comments.put(KeptListeners.ADVERTISED, "the name that the broker advertises today");
+  }
+
+  /**
+   * Does the same for a voter of a dynamic quorum, which tells the others its name at each start.
+   */
+  private void pinVoterName(Map<String, String> lines, BrokerReports reports) {
+    ControllerListener listener = ControllerListener.of(member.listeners());
+    if (listener == null || !listener.advertised().isOnEveryAddress()) {
+      return;
+    }
+    String name = listener.bound().name();
+    String stored = reports.voters().get(member.id() + "/" + name);
+    if (stored == null) {
+      return;
+    }
+    KeptListeners listeners = new KeptListeners(Map.copyOf(lines));
+    boolean isSet = lines.containsKey(KeptListeners.ADVERTISED);
+    List<String> entries =
+        new ArrayList<>(
+            listeners.entries(isSet ? KeptListeners.ADVERTISED : KeptListeners.LISTENERS));
+    entries.removeIf(
+        entry ->
+            isSet
+                ? KeptListener.parse(entry).filter(each -> each.name().equals(name)).isPresent()
+                : isForControllers(listeners, entry));
+    entries.add(name + "://" + stored);
+    lines.put(KeptListeners.ADVERTISED, String.join(",", entries));
+    settings.comments.putIfAbsent(
+        KeptListeners.ADVERTISED, "the name under which the other controllers know it today");
   }
 
   private static boolean isForControllers(KeptListeners listeners, String entry) {

@@ -86,9 +86,9 @@ final class SettingsReader {
   }
 
   /** A controller has only the directory with the metadata. */
-  ServiceSettings controller() {
+  ServiceSettings controller(BrokerReports reports) {
     Map<String, String> properties =
-        new KafkaLines(cluster, member, settings, review).ofController();
+        new KafkaLines(cluster, member, settings, review).ofController(reports);
     settings.setUnless(9093, "port", member.kraft().controllerPort());
     new JavaSettings(member, places, review).addTo(settings, "512m", properties);
     String property = member.kraft().metadataDirectory().property();

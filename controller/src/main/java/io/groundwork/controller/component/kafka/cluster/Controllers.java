@@ -87,11 +87,33 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
       return listeners.scheme() + address();
     }
 
-    /** Returns its addresses for a query, separated by commas. */
+    /**
+     * Returns the address under which the other controllers reach it, as host:port. The host is
+     * empty if Kafka takes the machine's canonical name.
+     */
+    public String advertised() {
+      ControllerListener kept = keptListener(host);
+      if (kept == null) {
+        return address();
+      }
+      KeptListener at = kept.advertised();
+      return at.isOnEveryAddress() ? ":" + at.port() : at.on(host.address()).toString();
+    }
+
+    /**
+     * Returns its addresses for a query, separated by commas. An adopted one is asked under the
+     * name that it advertises, which its certificate has.
+     */
     public String servers() {
       ControllerListener kept = keptListener(host);
-      String scheme = kept == null ? listeners.scheme() : kept.scheme();
-      return String.join(",", addresses().stream().map(address -> scheme + address).toList());
+      if (kept == null) {
+        return listeners.servers(addresses());
+      }
+      List<ServiceAddress> addresses = new ArrayList<>(addresses());
+      if (!kept.advertised().isOnEveryAddress()) {
+        addresses.set(0, kept.advertised().on(host.address()));
+      }
+      return String.join(",", addresses.stream().map(address -> kept.scheme() + address).toList());
     }
 
     /** Returns the addresses at which it answers during a run, the inventory's first. */
@@ -235,7 +257,9 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   /** Checks whether an address of the form host:port belongs to the controller on a host. */
   public static boolean isAt(String endpoint, Host host) {
     String any = IpAddresses.endpoint(host.address(), 1);
-    return endpoint.startsWith(any.substring(0, any.length() - 1));
+    ControllerListener kept = keptListener(host);
+    return endpoint.startsWith(any.substring(0, any.length() - 1))
+        || (kept != null && kept.isNamedBy(endpoint, host));
   }
 
   /** Returns the controllers whose hosts can be reached. */

@@ -1,11 +1,8 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.inventory.Host;
-import io.groundwork.inventory.Inventory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +50,7 @@ public final class QuorumLines {
       if (!lines.containsKey(Controllers.BOOTSTRAP)) {
         lines.clear(); // The quorum has just become dynamic.
       }
-      lines.put(
-          Controllers.BOOTSTRAP, bootstrapServers(planContext.inventory(), listeners, process));
+      lines.put(Controllers.BOOTSTRAP, bootstrapServers(planContext, listeners, process));
       return lines;
     }
     boolean isAdopted = Broker.settings(planContext.inventory().with(Broker.NAME).get(0)).adopted();
@@ -89,11 +85,14 @@ public final class QuorumLines {
    * addresses, or the only one, still belong to controllers. Otherwise every change of the
    * controllers would restart all brokers. Controllers in the brokers' processes never change.
    */
-  public static String bootstrapServers(
-      Inventory inventory, KafkaListeners listeners, RunningProcess process) {
+  private static String bootstrapServers(
+      PlanContext planContext, KafkaListeners listeners, RunningProcess process) {
     List<Host> hosts =
-        Controllers.hosts(inventory).stream().sorted(Comparator.comparing(Host::name)).toList();
-    List<String> present = hosts.stream().map(listeners::controllerAddress).toList();
+        Controllers.hosts(planContext.inventory()).stream()
+            .sorted(Comparator.comparing(Host::name))
+            .toList();
+    List<String> present =
+        hosts.stream().map(host -> address(planContext, listeners, host)).toList();
     List<String> kept = process.controllers();
     long valid =
         kept.stream()
@@ -103,15 +102,30 @@ public final class QuorumLines {
     return String.join(",", isFixed || valid >= Math.min(2, present.size()) ? kept : present);
   }
 
-  /** Other installations name a controller by its machine, and its certificate may depend on it. */
+  /**
+   * Returns the address of a controller for a process that has no list yet. An adopted one has that
+   * under which the others know it: its certificate may lack the inventory's.
+   */
+  private static String address(PlanContext planContext, KafkaListeners listeners, Host host) {
+    ControllerListener kept = Controllers.keptListener(host);
+    if (kept == null) {
+      return listeners.controllerAddress(host);
+    }
+    String advertised = kept.advertised().on(host.address()).toString();
+    if (!kept.advertised().isOnEveryAddress()) {
+      return advertised;
+    }
+    return Controllers.hosts(planContext.inventory()).stream()
+        .filter(peer -> planContext.facts().containsKey(peer.name()))
+        .sorted(Comparator.comparing(Host::name))
+        .flatMap(peer -> Controllers.process(peer, planContext.facts(peer)).controllers().stream())
+        .filter(at -> kept.isNamedBy(at, host))
+        .findFirst()
+        .orElse(advertised);
+  }
+
   private static boolean isNameOf(String address, Host host) {
     ControllerListener listener = Controllers.keptListener(host);
-    ServiceAddress at = ServiceAddress.parse(address).orElse(null);
-    return listener != null
-        && at != null
-        && at.port() == listener.bound().port()
-        && (at.host().equals(listener.bound().host())
-            || (!IpAddresses.isLiteral(at.host())
-                && (at.host() + ".").startsWith(host.name() + ".")));
+    return listener != null && listener.isNamedBy(address, host);
   }
 }

@@ -81,7 +81,8 @@ public final class ControllerPhases {
       Resource voter =
           new KafkaVoter(
               controller.id(),
-              controller.endpoint(),
+              controller.listenerName(),
+              controller.advertised(),
               controller.settings().dataDir(),
               controllers.servers(),
               StorageFormat.VOTER);

@@ -103,20 +103,14 @@ public record ControllerRecovery(Host host, @Nullable Controllers others, Metada
           ? new Verdict.Never(
               "no other controller is known: the cluster's metadata are only on the disk of "
                   + without.name())
-          : ControllerGate.evaluate(others, nodeQueries, this::evaluate);
+          : ControllerGate.evaluate(others, nodeQueries, quorum -> evaluate(others, quorum));
     }
 
-    /** Static voters do not report their addresses. */
-    private boolean isLeftOut(QuorumMember voter) {
-      return (others != null && others.isStatic())
-          ? others.all().stream().noneMatch(each -> each.id() == voter.id())
-          : Controllers.isAt(voter.endpoint(), without);
-    }
-
-    private Verdict evaluate(Answer.Quorum quorum) {
+    /** Counts by id: a voter may have any name of its machine as its address, or report none. */
+    private static Verdict evaluate(Controllers others, Answer.Quorum quorum) {
       List<Integer> left =
           quorum.voters().stream()
-              .filter(voter -> !isLeftOut(voter))
+              .filter(voter -> others.all().stream().anyMatch(each -> each.id() == voter.id()))
               .filter(ControllerGate::hasCaughtUp)
               .map(QuorumMember::id)
               .sorted()
