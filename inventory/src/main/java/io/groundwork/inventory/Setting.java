@@ -50,6 +50,9 @@ public @interface Setting {
   /** Whether the setting is a directory although its key does not say so. */
   boolean directory() default false;
 
+  /** What other programs call the setting. Such a key is refused, with this one as the hint. */
+  String[] elsewhere() default {};
+
   /** The smallest allowed number. */
   long min() default Long.MIN_VALUE;
 

@@ -123,13 +123,17 @@ public final class PropertyDefinitions {
         return other;
       }
     }
-    List<String> names = new ArrayList<>();
-    for (String line : lines.strip().split("\n", -1)) {
-      PropertyDefinition definition = PropertyDefinition.parse(line);
-      if (definition.isIn(release)) {
-        names.add(definition.name());
-      }
-    }
+    List<String> names = all(release).stream().map(PropertyDefinition::name).toList();
     return DidYouMean.suggest(name, names, Math.min(SLIPS, name.length() / 4));
+  }
+
+  /** Returns all properties of a release. This parses the whole table. */
+  List<PropertyDefinition> all(Version release) {
+    return lines
+        .strip()
+        .lines()
+        .map(PropertyDefinition::parse)
+        .filter(each -> each.isIn(release))
+        .toList();
   }
 }

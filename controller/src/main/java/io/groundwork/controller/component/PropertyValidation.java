@@ -43,6 +43,8 @@ public record PropertyValidation(
   /** Kafka's setting for plug-ins that fill in values such as ${file:/path:key} at its start. */
   private static final String PROVIDERS = "config.providers";
 
+  private static final String FOR_PLUG_IN = "remove it, unless a plug-in reads it";
+
   /**
    * Validates the properties on every host that has the component.
    *
@@ -82,9 +84,11 @@ public record PropertyValidation(
   public @Nullable Violation checkStrictly(
       String name, String value, Version version, Inventory inventory) {
     Violation violation = evaluate(new Property(name, value, version.text(), false), inventory);
-    return violation != null && violation.isWarning()
-        ? new Violation(violation.message(), "remove it")
-        : violation;
+    if (violation == null) {
+      return null;
+    }
+    String hint = violation.hint();
+    return new Violation(violation.message(), FOR_PLUG_IN.equals(hint) ? "remove it" : hint);
   }
 
   /** Validates one property that was found on a host, and is in no inventory yet. */
@@ -105,7 +109,7 @@ public record PropertyValidation(
     String missing = product + " " + version + " does not have '" + name + "'";
     PropertyDefinition definition = definitions.find(property, release);
     if (definition == null) {
-      return unknown(missing, lowerCase, property, release);
+      return unknown(missing, lowerCase, property, written.value(), release);
     }
     if (!prefix.equals(lowerCase)) {
       return new Violation(missing, lowerCase + property);
@@ -120,14 +124,15 @@ public record PropertyValidation(
     if (isFilledIn || definition.accepts(value)) {
       return null;
     }
-    String meant = PropertySpelling.value(name, value);
+    String meant = new PropertySpelling(definitions.all(release), prefix).forValue(property, value);
     return new Violation(
         shown(name, value, definition, inventory) + " is not valid for " + name,
-        meant != null && definition.accepts(meant) ? "write " + meant : definition.expected());
+        meant != null ? meant : definition.expected());
   }
 
   /** Explains why a release does not have a property. */
-  private Violation unknown(String message, String prefix, String property, Version release) {
+  private Violation unknown(
+      String message, String prefix, String property, String value, Version release) {
     List<PropertyDefinition> others = definitions.of(property);
     String ofImage = PropertySpelling.name(property);
     if (property.startsWith("KAFKA_") && definitions.find(ofImage, release) != null) {
@@ -135,9 +140,10 @@ public record PropertyValidation(
     }
     if (others.isEmpty()) {
       String similar = definitions.similar(property, release);
-      return similar == null
-          ? Violation.warning(message, "remove it, unless a plug-in reads it")
-          : new Violation(message, prefix + similar);
+      String hint =
+          new PropertySpelling(definitions.all(release), prefix)
+              .forName(property.startsWith("KAFKA_") ? ofImage : property, value, similar);
+      return new Violation(message, hint == null ? FOR_PLUG_IN : hint, similar == null);
     }
     for (PropertyDefinition other : others) {
       if (other.isLaterThan(release)) {

@@ -17,6 +17,8 @@ class ByteRateTest {
     "1.5GB/s,1500000000",
     "64MiB,67108864",
     "200 kb/s,200000",
+    "100mb/s,100000000",
+    "1048576B/s,1048576",
     "1GiB/s,1073741824"
   })
   void ratesAreParsed(String text, long bytes) {
@@ -29,6 +31,18 @@ class ByteRateTest {
     assertThatThrownBy(() -> new ByteRate().convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessageContaining("is not a valid rate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100Mb/s,100MB/s,12.5MB/s",
+    "1Gb,1GB/s,0.125GB/s",
+    "8Mib/s,8MiB/s,1MiB/s",
+    "800b/s,800B/s,100B/s"
+  })
+  void bitsOrBytesAreRefusedWithBothReadings(String text, String bytes, String bits) {
+    assertThatThrownBy(() -> new ByteRate().convert(text))
+        .hasMessageContaining("write " + bytes + " for bytes, or " + bits + " for bits");
   }
 
   @Test

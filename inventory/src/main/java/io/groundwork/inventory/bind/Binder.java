@@ -11,6 +11,7 @@ import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -184,12 +185,23 @@ public final class Binder {
             "write [a, b], or [\"a b\"] for one item with a space");
         return null;
       }
-      Object value = value(shape.item(), settingField, item, label);
-      if (value != null) {
-        items.add(value);
+      for (YamlNode part : parts(shape, item)) {
+        Object value = value(shape.item(), settingField, part, label);
+        if (value != null) {
+          items.add(value);
+        }
       }
     }
     return Collections.unmodifiableList(items);
+  }
+
+  /** Splits choices that a plus sign joins, such as compact+delete. */
+  private static List<YamlNode> parts(SettingType.ListValue shape, YamlNode item) {
+    return shape.item() instanceof SettingType.Choice
+            && item instanceof YamlScalar scalar
+            && scalar.text().contains("+")
+        ? Arrays.stream(scalar.text().split("\\+", -1)).<YamlNode>map(scalar::withText).toList()
+        : List.of(item);
   }
 
   private @Nullable Object map(

@@ -90,6 +90,7 @@ public final class SettingsRecordType {
    *
    * @param key as written in YAML
    * @param primitive whether its value cannot be null
+   * @param elsewhere what other programs call it
    */
   public record SettingField(
       String key,
@@ -102,7 +103,8 @@ public final class SettingsRecordType {
       boolean hostOnly,
       long numberedFrom,
       long min,
-      long max) {
+      long max,
+      List<String> elsewhere) {
     private static final int HIGHEST_PORT = 65535;
 
     static SettingField of(
@@ -124,7 +126,8 @@ public final class SettingsRecordType {
           setting.hostOnly(),
           setting.numberedFrom(),
           min,
-          max);
+          max,
+          List.of(setting.elsewhere()));
     }
 
     private static boolean isPort(String key, SettingType settingType) {

@@ -4,6 +4,7 @@ import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.SourceLocation;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
+import io.groundwork.inventory.value.NamedUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,9 +31,44 @@ public final class UnknownKeys {
       YamlMap map, SettingsRecordType recordType, String name, ProblemList problems) {
     for (var e : map.entries().entrySet()) {
       if (recordType.field(e.getKey()) == null) {
-        report(e.getKey(), e.getValue().keyLocation(), name, keys(recordType), problems);
+        String meant = calledElsewhere(e.getKey(), recordType);
+        SourceLocation location = e.getValue().keyLocation();
+        if (meant == null) {
+          report(e.getKey(), location, name, keys(recordType), problems);
+        } else {
+          problems.error(location, name + ": unknown key '" + e.getKey() + "'", meant);
+        }
       }
     }
+  }
+
+  private static @Nullable String calledElsewhere(String key, SettingsRecordType recordType) {
+    for (SettingField field : recordType.fields()) {
+      if (key.matches("[\\w.-]+") && DidYouMean.suggest(key, field.elsewhere(), 2) != null) {
+        return field.key();
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the key that was probably meant, but never one whose unit differs without saying so.
+   */
+  private static String hint(String key, Collection<String> known) {
+    NamedUnit unit = NamedUnit.in(key);
+    String meant = DidYouMean.suggest(key, known);
+    for (String each : known) {
+      if (NamedUnit.stem(each).equals(NamedUnit.stem(key))) {
+        meant = each;
+      }
+    }
+    if (meant == null) {
+      return DidYouMean.hint(key, known);
+    }
+    if (NamedUnit.in(meant) == unit) {
+      return meant;
+    }
+    return "write " + meant + ", and convert the value: the units differ";
   }
 
   /** Returns the keys of a record, in its order. */
@@ -101,6 +137,6 @@ public final class UnknownKeys {
           "write " + key.substring(0, colon) + ": value");
       return;
     }
-    problems.error(location, where + "unknown key '" + key + "'", DidYouMean.hint(key, known));
+    problems.error(location, where + "unknown key '" + key + "'", hint(key, known));
   }
 }

@@ -103,13 +103,13 @@ record KafkaLines(
   private boolean isLeftOut(String name, String value) {
     String shown = name + "=" + (OutputFiles.isSecret(name, value) ? "..." : value);
     if (name.endsWith("replication.factor")
-        && value.matches("[0-9]{1,9}")
+        && value.matches("\\+?[0-9]{1,9}")
         && Integer.parseInt(value) > cluster.brokers().size()) {
       settings.remarks.add("Left out, because there are fewer brokers: " + shown);
       return true;
     }
     if (!KafkaProperties.isRead(name, member.version())) {
-      return isLeftOutAsUnknown(name, shown);
+      return isLeftOutAsUnknown(name, value, shown);
     }
     if (value.matches("(?s).*\\s#.*") && !OutputFiles.isSecret(name, value)) {
       review.warn(
@@ -123,8 +123,8 @@ record KafkaLines(
   }
 
   /** A name that resembles none of Kafka's stays, because a plug-in may read it. */
-  private boolean isLeftOutAsUnknown(String name, String shown) {
-    Violation problem = KafkaProperties.problem(name, "", member.version());
+  private boolean isLeftOutAsUnknown(String name, String value, String shown) {
+    Violation problem = KafkaProperties.problem(name, value, member.version());
     if (problem == null || problem.isWarning()) {
       return false;
     }

@@ -146,7 +146,7 @@ final class KubernetesKafkaValidation {
     }
     String value = settings.properties().getOrDefault(name, "");
     if (name.endsWith("replication.factor")
-        && value.matches("[0-9]{1,9}")
+        && value.matches("\\+?[0-9]{1,9}")
         && Integer.parseInt(value) > replicas) {
       return new Violation(
           name + " is " + value + ", but the number of brokers is " + replicas,

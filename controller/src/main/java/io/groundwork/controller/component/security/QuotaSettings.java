@@ -19,7 +19,7 @@ public record QuotaSettings(
     @Setting(
             doc =
                 "Time that each broker spends on its requests, in percent of one thread, or none.")
-        @Nullable NumberLimit requestPercentage,
+        @Nullable PercentLimit requestPercentage,
     @Setting(doc = "Partitions that the user may create or delete in a second, or none.")
         @Nullable NumberLimit controllerMutationRate) {
 
@@ -55,6 +55,17 @@ public record QuotaSettings(
             "'" + text + "' is not a valid limit, expected a number such as 50, or none");
       }
       return new NumberLimit(positive(new BigDecimal(text), text));
+    }
+  }
+
+  /**
+   * A limit in percent, with or without the sign.
+   *
+   * @param value null for none
+   */
+  public record PercentLimit(@Nullable String value) {
+    public static PercentLimit parse(String text) {
+      return new PercentLimit(NumberLimit.parse(text.replaceFirst("(?<=\\d) ?%$", "")).value());
     }
   }
 

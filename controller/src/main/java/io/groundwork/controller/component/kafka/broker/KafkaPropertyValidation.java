@@ -144,13 +144,13 @@ final class KafkaPropertyValidation {
       return new Violation("the listener PLAINTEXT is not in the map", "add PLAINTEXT:PLAINTEXT");
     }
     if (REPLICAS.contains(name)
-        && value.matches("[0-9]{1,9}")
-        && Integer.parseInt(value) > brokers) {
+        && value.strip().matches("\\+?[0-9]{1,9}")
+        && Integer.parseInt(value.strip()) > brokers) {
       return new Violation(
           name + " is " + value + ", but the number of brokers is " + brokers,
           "set at most " + brokers + ", or these topics cannot be created");
     }
-    if (INTERNAL_REPLICAS.contains(name) && value.strip().equals("1") && brokers > 1) {
+    if (INTERNAL_REPLICAS.contains(name) && value.strip().matches("\\+?0*1") && brokers > 1) {
       return Violation.warning(
           name
               + " is 1, as in Apache's sample file: this topic fails with one of the "

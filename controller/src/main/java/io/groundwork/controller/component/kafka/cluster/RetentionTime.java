@@ -22,21 +22,23 @@ public record RetentionTime(long millis) {
     if (FOREVER.contains(text.toLowerCase(Locale.ROOT))) {
       return new RetentionTime(-1);
     }
-    if (text.matches("[0-9]{1,18}ms")) {
-      return new RetentionTime(Long.parseLong(text.substring(0, text.length() - 2)));
-    }
-    if (text.matches("[0-9.]+ ?M")) {
-      throw new IllegalArgumentException(
-          "'" + text + "' could be minutes or months: write min for minutes, or a number of days");
+    String readings = Durations.bothReadings(text);
+    if (readings != null) {
+      throw new IllegalArgumentException("'" + text + "' could be minutes or months: " + readings);
     }
     Duration duration = Durations.parse(text);
     if (duration == null || duration.isNegative() || duration.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(
           "'"
               + text
-              + "' is not a valid retention, expected a number with the unit d, h, m, s or ms, such as 7d, or forever");
+              + "' is not a valid retention, expected a number with the unit y, w, d, h, m, s or ms, such as 7d, or forever");
     }
     return new RetentionTime(duration.toMillis());
+  }
+
+  /** Checks whether messages are kept for less than a minute, which is rarely meant. */
+  public boolean isBelowAMinute() {
+    return millis >= 0 && millis < Duration.ofMinutes(1).toMillis();
   }
 
   @Override

@@ -13,10 +13,21 @@ import org.jspecify.annotations.Nullable;
  * topic.
  */
 public record TopicSettings(
-    @Setting(doc = "Number of partitions. It can only grow.", min = 1) @Nullable Integer partitions,
-    @Setting(doc = "Number of brokers that have each partition.", min = 1, max = Short.MAX_VALUE)
+    @Setting(
+            doc = "Number of partitions. It can only grow.",
+            min = 1,
+            elsewhere = {"num_partitions", "partition_count"})
+        @Nullable Integer partitions,
+    @Setting(
+            doc = "Number of brokers that have each partition.",
+            min = 1,
+            max = Short.MAX_VALUE,
+            elsewhere = "replication_factor")
         @Nullable Integer replicas,
-    @Setting(doc = "Replicas that must be in sync for producers with acks=all.", min = 1)
+    @Setting(
+            doc = "Replicas that must be in sync for producers with acks=all.",
+            min = 1,
+            elsewhere = {"min_insync_replicas", "min_isr"})
         @Nullable Integer minInSync,
     @Setting(doc = "How long messages are kept: 7d, 12h, or forever.")
         @Nullable RetentionTime retention,
@@ -24,9 +35,13 @@ public record TopicSettings(
             doc =
                 "delete: old messages go. compact: the last message of each key stays. Both:"
                     + " [compact, delete].",
+            elsewhere = "cleanup_policy",
             value = "[]")
         List<Cleanup> cleanup,
-    @Setting(doc = "Further settings of the topic, by Kafka's names.", value = "{}")
+    @Setting(
+            doc = "Further settings of the topic, by Kafka's names.",
+            elsewhere = "config",
+            value = "{}")
         Map<String, String> properties,
     @Setting(
             doc =

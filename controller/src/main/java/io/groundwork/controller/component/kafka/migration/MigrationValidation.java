@@ -145,7 +145,7 @@ public final class MigrationValidation {
   /** Ids above the reserved range are those that ZooKeeper mode generates. */
   static @Nullable Violation id(@Nullable Integer id, KafkaSettings settings) {
     String reserved = settings.properties().getOrDefault(RESERVED, "1000").strip();
-    return id != null && reserved.matches("[0-9]{1,10}") && id > Long.parseLong(reserved)
+    return id != null && reserved.matches("\\+?[0-9]{1,10}") && id > Long.parseLong(reserved)
         ? new Violation(
             "broker id " + id + " is above " + RESERVED + ", " + reserved,
             "keep the id, and set kafka.properties." + RESERVED + " to " + id + " or more")

@@ -7,8 +7,11 @@ import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.NamedUnit;
 import io.groundwork.inventory.value.Version;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,10 @@ public final class KafkaProperties {
   private static final String LISTENER = "listener.name.";
 
   private static final String REPORTERS = "metric.reporters";
+
+  /** Kafka uses the first of them that is set. */
+  private static final List<String> RETENTION =
+      List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
   private KafkaProperties() {}
 
@@ -49,6 +56,25 @@ public final class KafkaProperties {
         host -> reporters(version.apply(host), properties.apply(host).get(REPORTERS)),
         "properties",
         REPORTERS);
+    for (String name : RETENTION) {
+      settings.check(host -> shortRetention(properties.apply(host), name), "properties", name);
+    }
+  }
+
+  /** Warns of a retention below a minute, if this line is the one that Kafka uses. */
+  private static @Nullable Violation shortRetention(Map<String, String> lines, String name) {
+    String value = lines.getOrDefault(name, "").strip();
+    NamedUnit unit = Objects.requireNonNull(NamedUnit.in(name));
+    boolean isShort =
+        RETENTION.stream().filter(lines::containsKey).limit(1).anyMatch(name::equals)
+            && value.matches("[+-]?\\d{1,9}")
+            && Long.parseLong(value) >= 0
+            && Long.parseLong(value) * unit.factor() < NamedUnit.MINUTES.factor();
+    return isShort
+        ? Violation.warning(
+            name + " is " + value + ": messages are kept for less than a minute",
+            "check the unit; for no limit, write -1")
+        : null;
   }
 
   /**

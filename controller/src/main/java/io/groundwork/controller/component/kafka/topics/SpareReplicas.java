@@ -58,7 +58,7 @@ final class SpareReplicas {
   /** Returns a default of the brokers; 1 is Kafka's own for both. */
   private int standard(String property) {
     String value = defaults.getOrDefault(property, "1").strip();
-    return value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 1;
+    return value.matches("\\+?[0-9]{1,9}") ? Integer.parseInt(value) : 1;
   }
 
   List<Finding> findings() {

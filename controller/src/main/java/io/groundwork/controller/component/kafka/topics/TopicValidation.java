@@ -8,9 +8,11 @@ import io.groundwork.controller.component.PropertyValidation;
 import io.groundwork.controller.component.SettingProblems;
 import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.RetentionTime;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.NamedUnit;
 import io.groundwork.inventory.value.Version;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -92,6 +94,7 @@ public final class TopicValidation {
       report(collision(name, names.putIfAbsent(name.replace('.', '_'), name)), name);
       report(replicas(topic), name, "replicas");
       report(minInSync(topic), name, "min_in_sync");
+      report(retention(topic), name, "retention");
       topic
           .settings()
           .properties()
@@ -167,10 +170,24 @@ public final class TopicValidation {
             "set at most " + most + ", or producers with acks=all cannot write");
   }
 
+  private static @Nullable Violation retention(ListedTopic topic) {
+    RetentionTime retention = topic.settings().retention();
+    return retention != null && retention.isBelowAMinute()
+        ? Violation.warning(
+            topic.name() + " keeps its messages for less than a minute: " + retention,
+            "check the unit; for no limit, write forever")
+        : null;
+  }
+
   private @Nullable Violation property(String name, String value) {
-    String plain =
-        name.replaceFirst("^log\\.", "")
-            .replaceFirst("^retention\\.(hours|minutes)$", TopicState.RETENTION);
+    String plain = name.replaceFirst("^log\\.", "");
+    NamedUnit unit = NamedUnit.in(plain);
+    if (unit != null && unit.isTime() && NamedUnit.stem(plain).equals("retention")) {
+      String time = value.matches("-\\d+") ? "forever" : value + unit.symbol();
+      return new Violation(
+          "'" + name + "' is a setting of its own",
+          "set the topic's retention" + (value.matches("-?\\d+") ? ": " + time : ""));
+    }
     String key = TopicWords.KEYS.get(plain);
     if (key != null) {
       return new Violation("'" + name + "' is a setting of its own", "set the topic's " + key);

@@ -56,6 +56,12 @@ class ClusterQuotasTest {
   }
 
   @Test
+  void onlyAPercentageMayHaveItsSign() {
+    assertThat(QuotaSettings.PercentLimit.parse("200%").value()).isEqualTo("200");
+    assertThatIllegalArgumentException().isThrownBy(() -> QuotaSettings.NumberLimit.parse("200%"));
+  }
+
+  @Test
   void aNewRightThatMatchesNoTopicIsAWarning() {
     cluster.set("/components/kafka/topics", "{orders: {}}");
     FakeTopicCluster kafka = new FakeTopicCluster();
