@@ -10,6 +10,7 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.ssh.SshRoute;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +37,12 @@ record RebootPreflight(RunContext context, ClusterServices services) {
     Findings findings = new Findings();
     ComponentHooks hooks = new ComponentHooks(context, services.planContext());
     String ownBoot = ownBoot();
+    PlanContext planContext = services.planContext();
+    List<SshRoute> routes =
+        SshRoute.to(
+            planContext.inventory().hosts().values().stream()
+                .filter(host -> planContext.facts().containsKey(host.name()))
+                .toList());
     for (RebootHost host : hosts) {
       if (host.boot().equals(ownBoot)) {
         new HostCheck(findings, host.name(), "own-machine")
@@ -46,7 +53,7 @@ record RebootPreflight(RunContext context, ClusterServices services) {
                     + host.name()
                     + "'");
       }
-      checkBastion(host.host(), findings);
+      checkBastion(host.host(), routes, findings);
       checkData(host, hooks.dataDirectories(host.name()), findings);
       hooks.check(host.name(), findings);
     }
@@ -107,19 +114,17 @@ record RebootPreflight(RunContext context, ClusterServices services) {
   }
 
   /** The reboot of a bastion would cut the connections to the hosts behind it. */
-  private void checkBastion(Host host, Findings findings) {
-    PlanContext planContext = services.planContext();
-    Set<String> addresses = new HashSet<>(planContext.facts(host).addresses());
-    addresses.addAll(List.of(host.name(), host.address()));
-    for (Host other : planContext.inventory().hosts().values()) {
-      Host.Ssh.Bastion bastion = other.ssh().bastion();
-      if (bastion != null
-          && addresses.contains(bastion.address())
-          && !other.name().equals(host.name())
-          && planContext.facts().containsKey(other.name())) {
+  private void checkBastion(Host host, List<SshRoute> routes, Findings findings) {
+    Facts facts = services.planContext().facts(host);
+    Set<String> addresses = new HashSet<>(facts.addresses());
+    addresses.addAll(List.of(host.name(), host.address(), facts.hostname()));
+    SshRoute own =
+        routes.stream().filter(each -> each.host().equals(host.name())).findAny().orElseThrow();
+    for (SshRoute other : routes) {
+      if (!other.host().equals(host.name()) && other.leadsThrough(own, addresses)) {
         new HostCheck(findings, host.name(), "own-machine")
             .error(
-                "Groundwork reaches " + other.name() + " through this machine",
+                "Groundwork reaches " + other.host() + " through this machine",
                 "its reboot would cut that connection",
                 "Leave it out: --limit '!" + host.name() + "'");
         return;

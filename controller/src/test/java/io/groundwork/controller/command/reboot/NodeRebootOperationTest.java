@@ -11,6 +11,9 @@ import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reboots the nodes cp1 and w1 of a Kubernetes cluster, with the real component. */
 @Timeout(60)
@@ -135,6 +141,31 @@ class NodeRebootOperationTest {
 
     assertThat(reboot()).isEqualTo(3);
 
+    assertThat(actions()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ProxyJump ADDRESS",
+        "ProxyJump ADDRESS,inner.example",
+        "ProxyJump gate\nHost gate\nHostName ADDRESS",
+        "ProxyJump 127.0.0.1:2201\nHost cp1\nHostName 127.0.0.1\nPort 2201",
+        "ProxyCommand ssh -W %h:%p ops@cp1"
+      })
+  void aBastionOfTheSshConfigurationDoesNotReboot(String lines, @TempDir Path folder)
+      throws IOException {
+    Path config = folder.resolve("config");
+    Files.writeString(
+        config, "Host w1\n" + lines.replace("ADDRESS", cluster.host("cp1").address()) + "\n");
+    cluster.set("/ssh/config", config.toString());
+
+    assertThat(reboot()).isEqualTo(3);
+
+    assertThat(scenario.events(Event.Finding.class))
+        .filteredOn(finding -> finding.check().equals("own-machine"))
+        .extracting(Event.Finding::seen)
+        .containsExactly("Groundwork reaches w1 through this machine");
     assertThat(actions()).isEmpty();
   }
 
