@@ -117,7 +117,8 @@ final class RebootHost {
                 .get(CommandState.STATE));
   }
 
-  private boolean isInRound() {
+  /** Checks whether the host has a record of this round. */
+  boolean isInRound() {
     return record != null
         && record.work().equals(work)
         && record.began().isAfter(Instant.now().minus(LONGEST_ROUND));

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reboots the selected machines one after the other, or a group at a time, while their clusters
@@ -67,8 +68,26 @@ public final class RebootOperation implements Operation {
     if (!options.dryRun()) {
       context.cancellation().throwIfCancelled();
       HostExecutor.awaitAll(
-          hosts.stream().map(host -> context.executor().start(host::removeRecord)).toList());
+          Stream.concat(hosts.stream(), doneElsewhere(context, services).stream())
+              .map(host -> context.executor().start(host::removeRecord))
+              .toList());
     }
+  }
+
+  /**
+   * Returns the hosts outside of --limit that an earlier run of this round has done, unless another
+   * host is still in the round. With their records, the next round would leave them out.
+   */
+  private List<RebootHost> doneElsewhere(RunContext context, ClusterServices services) {
+    List<Host> others =
+        context.runInputs().inventory().hosts().values().stream()
+            .filter(host -> !context.scope().changeableHosts().contains(host.name()))
+            .filter(host -> services.planContext().facts().containsKey(host.name()))
+            .toList();
+    List<RebootHost> hosts = onAll(context, others, h -> RebootHost.read(context, h, options));
+    return hosts.stream().anyMatch(host -> host.isInRound() && !host.isDone())
+        ? List.of()
+        : hosts.stream().filter(RebootHost::isDone).toList();
   }
 
   /** Connects, and refuses if a reboot would start services in a way that no plan has shown. */

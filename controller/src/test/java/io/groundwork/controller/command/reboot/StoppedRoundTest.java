@@ -46,6 +46,20 @@ class StoppedRoundTest extends RebootScenario {
   }
 
   @Test
+  void aRoundThatIsFinishedWithALimitLeavesNoMachineOutOfTheNextOne() {
+    machine("c").exitCode = "1";
+    reboot("patch", false);
+    machine("c").exitCode = "0";
+    scenario.limit = List.of("c", "d", "a");
+    assertThat(reboot("patch", false)).isZero();
+    scenario.limit = List.of();
+
+    assertThat(reboot("patch", false)).isZero();
+
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a", "b", "c", "d", "a");
+  }
+
+  @Test
   void aRoundThatWasGivenUpLongAgoLeavesNoMachineOut() {
     machine("c").exitCode = "1";
     reboot("patch", false);
