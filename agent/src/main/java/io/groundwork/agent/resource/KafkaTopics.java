@@ -25,15 +25,23 @@ import org.jspecify.annotations.Nullable;
  * Topics of a Kafka cluster. They are created and changed, but never deleted, and settings that are
  * not listed stay. Nothing is changed while {@link TopicReview} refuses any of the changes.
  *
- * @param unit the unit of the broker on this node; while it does not run, nothing can be asked
+ * @param unit the unit of the broker on this node
  * @param brokers host:port of the brokers, separated by commas
  * @param topics at most {@link TopicReader#BATCH}
  */
-public record KafkaTopics(String unit, String brokers, Part part, List<WantedTopic> topics)
+public record KafkaTopics(
+    String unit, String brokers, Route route, Part part, List<WantedTopic> topics)
     implements KafkaResource {
   private static final int CHANGE_MILLIS = 120_000;
   private static final int MILLIS_PER_TOPIC = 500;
   private static final int SHOWN = 5;
+
+  /** Through which brokers the cluster is asked. */
+  public enum Route {
+    /** No other broker ran during the plan, so nothing is asked while this node's is stopped. */
+    OWN_BROKER,
+    ANY_BROKER
+  }
 
   /** Which differences the resource covers. */
   public enum Part {
@@ -71,8 +79,8 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
   /** Returns the drift that remains after the earlier resources of a plan. */
   public Drift observe(NodeView node, Planned planned) throws IOException {
     UnitState broker = node.unit(unit);
-    if (broker.mainPid() == 0) {
-      return part == Part.ALL ? unread(KafkaResource.unknown(broker)) : Drift.NONE;
+    if (route == Route.OWN_BROKER && broker.mainPid() == 0) {
+      return part == Part.BEFORE_RESTARTS ? Drift.NONE : unread(KafkaResource.unknown(broker));
     }
     TopicAnswer.Topics earlier = planned.byFirstName.get(topics.get(0).name());
     TopicAnswer.Topics present;
@@ -181,7 +189,7 @@ public record KafkaTopics(String unit, String brokers, Part part, List<WantedTop
     if (!changes.isEmpty()) {
       int millis = CHANGE_MILLIS + MILLIS_PER_TOPIC * changes.size();
       String unused = node.change(new TopicQuery.Change(brokers, changes, millis));
-      BrokerAgreement.await(new KafkaTopics(unit, brokers, part, changed), node);
+      BrokerAgreement.await(new KafkaTopics(unit, brokers, route, part, changed), node);
     }
   }
 

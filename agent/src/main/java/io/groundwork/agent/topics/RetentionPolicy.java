@@ -49,13 +49,20 @@ public record RetentionPolicy(long millis, long bytes, String cleanup) {
   }
 
   /** Returns the age at which messages are deleted. */
-  long maxAge() {
+  public long maxAge() {
     return deletes() ? millis : UNLIMITED;
   }
 
   /** Returns the size above which a partition loses its oldest messages. */
-  long maxSize() {
+  public long maxSize() {
     return deletes() ? bytes : UNLIMITED;
+  }
+
+  /** Checks whether this policy deletes messages that two others both keep. */
+  public boolean keepsLessThanBoth(RetentionPolicy one, RetentionPolicy other) {
+    return maxAge() < Math.min(one.maxAge(), other.maxAge())
+        || maxSize() < Math.min(one.maxSize(), other.maxSize())
+        || (compacts() && !one.compacts() && !other.compacts());
   }
 
   /** Returns the values that make this policy keep less than another one. */

@@ -8,6 +8,7 @@ import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.KafkaTopics.Part;
+import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.WantedTopic;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares and changes the topics and quotas of a running cluster. */
 class KafkaTopicsTest {
@@ -43,7 +46,7 @@ class KafkaTopicsTest {
   }
 
   private static KafkaTopics resource(Part part, WantedTopic... topics) {
-    return new KafkaTopics(UNIT, "h:9092", part, List.of(topics));
+    return new KafkaTopics(UNIT, "h:9092", Route.OWN_BROKER, part, List.of(topics));
   }
 
   private Outcome apply(Resource resource) {
@@ -109,14 +112,29 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void beforeALowerDefaultAStoppedBrokerCanStillBeStarted() {
-    machine.systemd.unit(UNIT).active = "inactive";
-    machine.systemd.unit(UNIT).pid = 0;
-
+  void beforeALowerDefaultAStoppedBrokerDoesNotSkipTheSettings() {
+    stopBroker();
+    cluster.failing = TopicQuery.Describe.class;
     Outcome outcome = apply(resource(Part.BEFORE_LOWER_DEFAULT, topic("orders", 3, ONE_DAY)));
 
+    assertThat(outcome.error()).contains("topic settings could not be applied · timed out");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Part.class)
+  void whileThisBrokerIsStoppedTopicsChangeThroughAnother(Part part) {
+    stopBroker();
+    WantedTopic orders = topic("orders", 3, Map.of("retention.ms", "-1"));
+    Outcome outcome =
+        apply(new KafkaTopics(UNIT, "h:9092", Route.ANY_BROKER, part, List.of(orders)));
+
     assertThat(outcome.error()).isNull();
-    assertThat(cluster.queries).isEmpty();
+    assertThat(cluster.topics.get("orders").own()).containsEntry("retention.ms", "-1");
+  }
+
+  private void stopBroker() {
+    machine.systemd.unit(UNIT).active = "inactive";
+    machine.systemd.unit(UNIT).pid = 0;
   }
 
   @Test

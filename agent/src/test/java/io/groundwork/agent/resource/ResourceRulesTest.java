@@ -156,6 +156,7 @@ class ResourceRulesTest {
         new KafkaTopics(
             "kafka.service",
             "10.77.0.11:9092",
+            KafkaTopics.Route.OWN_BROKER,
             KafkaTopics.Part.ALL,
             List.of(new WantedTopic("orders", 2, 3, Map.of("retention.ms", "1000"), List.of()))),
         new KafkaQuotas(

@@ -26,6 +26,14 @@ public interface Gate {
     return false;
   }
 
+  /**
+   * Returns whether the gate only guards the phases after it. It says nothing about the health of
+   * the system, so runs that change nothing do not check it.
+   */
+  default boolean isPrecondition() {
+    return false;
+  }
+
   /** Returns how long the gate may stay closed, without progress, before the run stops. */
   Duration timeout();
 

@@ -61,7 +61,7 @@ public final class LiveVerification {
     List<Gate> gates =
         phaseList.phases().stream()
             .flatMap(phase -> phase.gates().stream())
-            .filter(gate -> gate.writes() == writes)
+            .filter(gate -> gate.writes() == writes && !gate.isPrecondition())
             .toList();
     return List.copyOf(gateRunner.findClosedGates(gates).keySet());
   }

@@ -64,7 +64,7 @@ public final class StatusOperation implements Operation {
     List<Gate> gates =
         phases.stream()
             .flatMap(phase -> phase.gates().stream())
-            .filter(gate -> !gate.writes() && gate.host() == null)
+            .filter(gate -> !gate.writes() && !gate.isPrecondition() && gate.host() == null)
             .distinct()
             .toList();
     ServiceStates services = new ServiceStates(context, planContext, gates);

@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
@@ -10,7 +9,6 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.accounts.UnmatchedRights;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
-import io.groundwork.controller.component.kafka.broker.Retention;
 import io.groundwork.controller.component.kafka.broker.TopicIdCheck;
 import io.groundwork.controller.component.kafka.broker.UnlistedBrokers;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -59,12 +57,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
     Brokers brokers = Brokers.of(planContext).orElse(null);
     if (brokers != null && component.equals(Broker.NAME)) {
-      TopicChecks topics = new TopicChecks(planContext, brokers, drifted);
-      topics.check(nodeQueries, findings);
-      boolean isDirect = KafkaTransitions.steps(planContext).isEmpty();
-      for (PolicyChange defaults : Retention.stricterDefaults(brokers)) {
-        topics.checkDefaults(defaults, isDirect, nodeQueries, findings);
-      }
+      new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
     }
   }

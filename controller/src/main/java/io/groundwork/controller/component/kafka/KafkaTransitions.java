@@ -11,7 +11,6 @@ import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.controller.ControllerPhases;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
-import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -42,8 +41,6 @@ final class KafkaTransitions {
         .ifPresent(all -> phases.addAll(new ControllerPhases(planContext, all).all()));
     Brokers.of(planContext, listeners)
         .ifPresent(all -> phases.addAll(new KafkaPhases(planContext, all).forTransition()));
-    // A new topic without a spare replica would block the restarts that are still to come.
-    phases.removeIf(phase -> phase.title().equals(TopicPhases.AFTER_RESTARTS));
     return Stage.transition(listeners.describe(), phases);
   }
 

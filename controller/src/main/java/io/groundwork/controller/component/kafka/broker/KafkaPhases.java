@@ -4,7 +4,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
@@ -34,6 +33,7 @@ import io.groundwork.controller.component.kafka.partitions.LostPartitionsLed;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
 import io.groundwork.controller.component.kafka.process.CertificatesInUse;
 import io.groundwork.controller.component.kafka.process.Plugins;
+import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.inventory.value.Version;
@@ -50,29 +50,45 @@ public final class KafkaPhases {
   private static final int NONE = -1;
   private final PlanContext planContext;
   private final Brokers brokers;
+  private final RetentionChange retention;
 
   public KafkaPhases(PlanContext planContext, Brokers brokers) {
     this.planContext = planContext;
     this.brokers = brokers;
+    this.retention = RetentionChange.of(planContext, brokers);
   }
 
+  /** Returns all phases. With a stopped broker, a lower default gets a round of its own. */
   public List<Phase> all() {
-    return all(Retention.stricterDefaults(brokers));
+    TopicPhases topics = new TopicPhases(planContext, brokers);
+    List<Phase> later = new ArrayList<>(clusterChanges(brokers));
+    later.addAll(topics.rest());
+    if (!retention.needsSecondRound()) {
+      return TopicPhases.insertBeforeRestarts(
+          topics.settingsBefore(retention), phases(brokers, later));
+    }
+    later.add(0, restart("Lower retention", brokers, brokers.protocol().first(), false));
+    later.addAll(0, topics.settingsBefore(retention));
+    return TopicPhases.insertBeforeRestarts(
+        topics.settings(), phases(retention.beforeGate(), later));
   }
 
   /**
-   * Returns the same for a step of a transition. No message depends on its topic settings: the plan
-   * refuses a lower default that would need them.
+   * Returns the same for a step of a transition. A lower default that needs its gate waits for the
+   * end of the transition. So do new topics, since one without a spare replica would block the
+   * restarts that are still to come.
    */
   public List<Phase> forTransition() {
-    return all(List.of());
+    Brokers held = retention.beforeGate();
+    return TopicPhases.insertBeforeRestarts(
+        new TopicPhases(planContext, brokers).settings(), phases(held, clusterChanges(held)));
   }
 
-  private List<Phase> all(List<PolicyChange> defaults) {
+  private List<Phase> clusterChanges(Brokers configured) {
     InterBrokerProtocol protocol = brokers.protocol();
     List<Phase> raise = new ArrayList<>();
     if (protocol.needsSecondRound()) {
-      raise.add(raiseProtocol(protocol.wanted()));
+      raise.add(restart("Raise protocol", configured, protocol.wanted(), true));
     }
     if (brokers.all().get(0).settings().isKafka4()) {
       raise.add(clusterSettings());
@@ -82,19 +98,22 @@ public final class KafkaPhases {
       raise.add(new ClusterAccounts(planContext.inventory(), brokers).phase());
     }
     ClusterQuotas.phase(brokers).ifPresent(raise::add);
-    return TopicPhases.addTo(phases(raise), planContext.inventory(), brokers, defaults);
+    return raise;
   }
 
   /** Returns the same without the phases that change what the cluster stores. */
   public List<Phase> withoutClusterChanges() {
-    return phases(List.of());
+    return phases(retention.beforeGate(), List.of());
   }
 
-  private List<Phase> phases(List<Phase> raise) {
+  /**
+   * @param configured the brokers with the settings that their first start gets
+   */
+  private List<Phase> phases(Brokers configured, List<Phase> raise) {
     List<Phase> phases =
         TarballService.phases(
             NAME,
-            services(brokers.protocol().first()),
+            services(configured, brokers.protocol().first()),
             new KafkaRollingRestart(brokers, false, planContext),
             gates(),
             raise);
@@ -147,10 +166,10 @@ public final class KafkaPhases {
     return new Phase(NAME, "Certificates", false, resources, null, List.of());
   }
 
-  /** Returns the second rolling restart of an upgrade. */
-  private Phase raiseProtocol(Version protocol) {
+  /** Returns a further rolling restart, which writes the brokers' files again. */
+  private Phase restart(String title, Brokers configured, Version protocol, boolean needsAllHosts) {
     Map<String, List<Resource>> resources = new LinkedHashMap<>();
-    services(protocol)
+    services(configured, protocol)
         .forEach(
             (host, service) -> {
               List<Resource> files = new ArrayList<>(service.configure());
@@ -159,17 +178,17 @@ public final class KafkaPhases {
             });
     return new Phase(
         NAME,
-        "Raise protocol",
+        title,
         false,
         resources,
-        new KafkaRollingRestart(brokers, true, planContext),
+        new KafkaRollingRestart(brokers, needsAllHosts, planContext),
         gates());
   }
 
-  private Map<String, TarballService> services(Version protocol) {
-    BrokerService service = BrokerService.of(planContext, brokers);
+  private Map<String, TarballService> services(Brokers configured, Version protocol) {
+    BrokerService service = BrokerService.of(planContext, configured);
     Map<String, TarballService> services = new LinkedHashMap<>();
-    brokers.reachable().forEach(b -> services.put(b.name(), service.service(b, protocol)));
+    configured.reachable().forEach(b -> services.put(b.name(), service.service(b, protocol)));
     return services;
   }
 

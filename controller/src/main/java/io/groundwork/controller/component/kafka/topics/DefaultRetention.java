@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafka.topics;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.agent.topics.Deletion;
 import io.groundwork.agent.topics.RetentionPolicy;
-import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.agent.topics.WantedTopic;
@@ -12,129 +11,146 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Checks a stricter default of the brokers against the topics that inherit it. What it deletes is a
- * warning. It is refused if it would reach a listed topic before that topic's own settings do.
+ * Checks a lower default of the brokers against the topics that inherit it. It is refused if it
+ * would reach a listed topic before that topic's own settings do, or if a value that is not
+ * accepted would delete messages. What an accepted value deletes is a warning.
  *
- * @param defaults the brokers' policy before and after their restart
  * @param listed the topics of the inventory, by name
  * @param changedFirst the names of those whose settings the run changes before any broker restarts
  */
-public record DefaultRetention(
-    PolicyChange defaults, Map<String, WantedTopic> listed, Set<String> changedFirst) {
-  private static final TopicState INHERITS_ALL =
-      new TopicState(List.of(), Map.of(), Map.of(), List.of());
-  private static final String REMEDY =
-      "Restore the former default in kafka.properties. Lower it once an install without --limit has given these topics their settings, while all brokers run.";
+record DefaultRetention(
+    LowerDefault lower, Map<String, WantedTopic> listed, Set<String> changedFirst) {
 
-  /** Checks the topics of a running cluster. */
-  public void check(TopicReader reader, Findings findings) {
-    List<Map<String, PolicyChange>> batches = new ArrayList<>();
-    List<String> late = new ArrayList<>();
-    try {
-      for (List<String> names : TopicReader.batches(reader.locate(List.of()).others())) {
-        Map<String, TopicState> states = reader.describe(names).byName();
-        Map<String, PolicyChange> changes = new HashMap<>();
-        states.forEach((name, state) -> changes.put(name, change(name, state)));
-        batches.add(changes);
-        states.entrySet().stream()
-            .filter(each -> isLate(each.getKey(), each.getValue()))
-            .forEach(each -> late.add(each.getKey()));
-      }
-    } catch (IOException e) {
-      findings.add(uncounted(e));
-      checkUnread(String.valueOf(e.getMessage()), findings);
-      return;
-    }
-    refuse(
-        late,
-        "they do not have these settings yet, and this run does not change them first",
-        REMEDY,
-        findings);
-    count(batches, reader, findings);
+  /** A topic that inherits everything, and one that deletes whatever the brokers' cleanup is. */
+  private static final List<TopicState> UNKNOWN =
+      Stream.of(Map.<String, String>of(), Map.of(TopicState.CLEANUP, "delete"))
+          .map(own -> new TopicState(List.of(), own, Map.of(), List.of()))
+          .toList();
+
+  /** Whether the run starts the brokers with their former policy before it lowers the default. */
+  enum Start {
+    /** A gate then decides what the plan cannot. */
+    WITH_FORMER_POLICY,
+    DIRECT
   }
 
-  /** Checks the listed topics while their present settings are unknown. */
-  public void checkUnread(String reason, Findings findings) {
-    refuse(
-        possiblyLate(),
-        "it is unknown whether they have these settings yet: " + reason,
-        REMEDY
-            + " If they have them already, you can instead leave them out of kafka.topics for this run.",
-        findings);
+  /** Reads all topics of a cluster with their settings. */
+  static Map<String, TopicState> read(TopicReader reader) throws IOException {
+    Map<String, TopicState> states = new TreeMap<>();
+    for (List<String> names : TopicReader.batches(reader.locate(List.of()).others())) {
+      states.putAll(reader.describe(names).byName());
+    }
+    return states;
+  }
+
+  /** Checks whether the default needs anything of the cluster before a broker may get it. */
+  boolean needsGate() {
+    return !lower.unaccepted().isEmpty() || !possiblyLate().isEmpty();
+  }
+
+  /** Checks the topics of a running cluster. */
+  void check(TopicReader reader, Start start, Findings findings) {
+    Map<String, TopicState> states;
+    try {
+      states = read(reader);
+    } catch (IOException e) {
+      checkUnread(String.valueOf(e.getMessage()), start, findings);
+      return;
+    }
+    List<String> late = late(states);
+    if (!late.isEmpty()) {
+      findings.add(
+          tooEarly(
+              late,
+              "they do not have these settings yet, and this run does not change them first"));
+    }
+    try {
+      Optional<Finding> refusal = unacceptedLoss(states, reader);
+      (refusal.isPresent() ? refusal : acceptedLoss(states, reader)).ifPresent(findings::add);
+    } catch (IOException e) {
+      findings.add(uncounted(String.valueOf(e.getMessage()), start));
+    }
+  }
+
+  /** Checks what can be said while the topics are unknown. */
+  void checkUnread(String reason, Start start, Findings findings) {
+    findings.add(uncounted(reason, start));
+    if (start == Start.DIRECT && !possiblyLate().isEmpty()) {
+      findings.add(
+          tooEarly(
+              possiblyLate(), "it is unknown whether they have these settings yet: " + reason));
+    }
   }
 
   /** Returns the listed topics that lose messages to the default if they lack their settings. */
   List<String> possiblyLate() {
-    return listed.keySet().stream().filter(name -> isLate(name, INHERITS_ALL)).toList();
+    return listed.keySet().stream()
+        .filter(name -> UNKNOWN.stream().anyMatch(state -> isLate(name, state)))
+        .toList();
   }
 
-  /**
-   * Checks whether the default would keep less of a topic than its own settings, which come later.
-   */
+  /** Returns the listed topics that lack the settings which keep their messages. */
+  List<String> late(Map<String, TopicState> states) {
+    return states.entrySet().stream()
+        .filter(each -> isLate(each.getKey(), each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Checks whether the default would delete what a topic keeps now, and with its own settings. */
   private boolean isLate(String topic, TopicState state) {
     WantedTopic wanted = listed.get(topic);
-    if (wanted == null || changedFirst.contains(topic)) {
-      return false;
-    }
-    RetentionPolicy meanwhile = policy(state, defaults.wanted(), Map.of());
-    List<RiskyValue> stricter =
-        new ArrayList<>(
-            meanwhile.stricterThan(policy(state, defaults.wanted(), wanted.settings())));
-    stricter.retainAll(meanwhile.stricterThan(policy(state, defaults.former(), Map.of())));
-    return !stricter.isEmpty();
+    PolicyChange defaults = lower.change();
+    return wanted != null
+        && !changedFirst.contains(topic)
+        && policy(state, defaults.wanted(), Map.of())
+            .keepsLessThanBoth(
+                policy(state, defaults.former(), Map.of()),
+                policy(state, defaults.wanted(), wanted.settings()));
   }
 
-  private static void refuse(List<String> topics, String why, String action, Findings findings) {
-    if (!topics.isEmpty()) {
-      findings.add(
-          new Finding(
-              null,
-              RiskFindings.RETENTION,
-              Level.ERROR,
-              "the brokers' new default could delete messages that kafka.topics keeps in "
-                  + Format.shortList(topics.stream().sorted().toList()),
-              why,
-              action,
-              false));
-    }
+  /** Returns the refusal of the messages that values without acceptance would delete. */
+  Optional<Finding> unacceptedLoss(Map<String, TopicState> states, TopicReader reader)
+      throws IOException {
+    Map<String, Deletion> lost = deletions(states, lower.unacceptedChange(), reader);
+    return lost.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            finding(Level.ERROR, loss(lost), lower.reason() + "; " + topics(lost), lower.advice()));
   }
 
-  private static void count(
-      List<Map<String, PolicyChange>> batches, TopicReader reader, Findings findings) {
+  private Optional<Finding> acceptedLoss(Map<String, TopicState> states, TopicReader reader)
+      throws IOException {
+    Map<String, Deletion> lost =
+        lower.hasAcceptedPart() ? deletions(states, lower.change(), reader) : Map.of();
+    return lost.isEmpty() ? Optional.empty() : Optional.of(warning(loss(lost), topics(lost)));
+  }
+
+  private Map<String, Deletion> deletions(
+      Map<String, TopicState> states, PolicyChange defaults, TopicReader reader)
+      throws IOException {
     Map<String, Deletion> deletions = new TreeMap<>();
-    try {
-      for (Map<String, PolicyChange> changes : batches) {
-        deletions.putAll(reader.deletions(changes));
-      }
-    } catch (IOException e) {
-      findings.add(uncounted(e));
-      return;
+    for (List<Map.Entry<String, TopicState>> some :
+        TopicReader.batches(List.copyOf(states.entrySet()))) {
+      Map<String, PolicyChange> changes = new HashMap<>();
+      some.forEach(
+          each -> changes.put(each.getKey(), change(each.getKey(), each.getValue(), defaults)));
+      deletions.putAll(reader.deletions(changes));
     }
-    if (deletions.isEmpty()) {
-      return;
-    }
-    Deletion all = deletions.values().stream().reduce(Deletion.NOTHING, Deletion::plus);
-    List<String> topics =
-        deletions.entrySet().stream()
-            .sorted(Comparator.comparingLong(each -> -each.getValue().messages()))
-            .map(each -> each.getKey() + " (" + each.getValue().messages() + ")")
-            .toList();
-    findings.add(
-        warning(
-            "the brokers' new default would delete " + all.count() + RiskFindings.size(all),
-            "these topics have no setting of their own: " + Format.shortList(topics)));
+    return deletions;
   }
 
-  private PolicyChange change(String topic, TopicState state) {
+  private PolicyChange change(String topic, TopicState state, PolicyChange defaults) {
     WantedTopic wanted = changedFirst.contains(topic) ? listed.get(topic) : null;
     Map<String, String> first = wanted == null ? Map.of() : wanted.settings();
     return new PolicyChange(
@@ -150,19 +166,59 @@ public record DefaultRetention(
     return RetentionPolicy.of(state, values);
   }
 
-  private static Finding uncounted(IOException e) {
-    return warning(
-        "what the brokers' new default deletes cannot be counted", String.valueOf(e.getMessage()));
+  private String loss(Map<String, Deletion> deletions) {
+    Deletion all = deletions.values().stream().reduce(Deletion.NOTHING, Deletion::plus);
+    return lower.subject() + " would delete " + all.count() + RiskFindings.size(all);
+  }
+
+  private static String topics(Map<String, Deletion> deletions) {
+    return "these topics have no setting of their own: "
+        + Format.shortList(
+            deletions.entrySet().stream()
+                .sorted(Comparator.comparingLong(each -> -each.getValue().messages()))
+                .map(each -> each.getKey() + " (" + each.getValue().messages() + ")")
+                .toList());
+  }
+
+  private Finding tooEarly(List<String> topics, String why) {
+    return finding(
+        Level.ERROR,
+        lower.subject()
+            + " could delete messages that kafka.topics keeps in "
+            + Format.shortList(topics),
+        why,
+        lower.adviceForLateTopics());
+  }
+
+  private Finding uncounted(String why, Start start) {
+    String seen = "what " + lower.subject() + " deletes cannot be counted";
+    if (lower.unaccepted().isEmpty()) {
+      return warning(seen, why);
+    }
+    String both = why + "; " + lower.reason();
+    return start == Start.DIRECT
+        ? finding(
+            Level.ERROR,
+            seen,
+            both,
+            "Try again when all brokers answer: see 'groundwork status'. " + lower.advice())
+        : finding(
+            Level.WARNING,
+            seen,
+            both,
+            "install starts the brokers with their former retention, and stops there if messages would go. "
+                + lower.advice());
   }
 
   private static Finding warning(String seen, String why) {
-    return new Finding(
-        null,
-        RiskFindings.RETENTION,
+    return finding(
         Level.WARNING,
         seen,
         why,
-        "To keep a topic's messages, give it its own retention and cleanup in kafka.topics, and plan again.",
-        false);
+        "To keep a topic's messages, give it its own retention and cleanup in kafka.topics.");
+  }
+
+  private static Finding finding(Level level, String seen, String why, String action) {
+    return new Finding(null, RiskFindings.RETENTION, level, seen, why, action, false);
   }
 }

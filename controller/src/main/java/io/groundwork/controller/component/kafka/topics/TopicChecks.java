@@ -8,7 +8,6 @@ import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
-import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.agent.topics.TopicReview;
 import io.groundwork.agent.topics.TopicRisk;
 import io.groundwork.agent.topics.WantedTopic;
@@ -60,27 +59,13 @@ public final class TopicChecks {
         });
   }
 
-  /**
-   * Adds the findings about a stricter default of the brokers.
-   *
-   * @param isDirect false if a transition may restart brokers before topics get their settings
-   */
-  public void checkDefaults(
-      PolicyChange defaults, boolean isDirect, NodeQueries nodeQueries, Findings findings) {
-    Map<String, WantedTopic> listed = new TreeMap<>();
-    ListedTopic.all(planContext.inventory())
-        .forEach(each -> listed.put(each.name(), each.wanted()));
-    DefaultRetention retention =
-        new DefaultRetention(defaults, listed, isDirect ? changedFirst : Set.of());
-    if (ClusterTopics.canBeRead(brokers)) {
-      retention.check(ClusterTopics.reader(brokers, nodeQueries), findings);
-    } else {
-      retention.checkUnread("no broker is running", findings);
-    }
-  }
-
   /** Adds the findings. */
   public void check(NodeQueries nodeQueries, Findings findings) {
+    checkTopics(nodeQueries, findings);
+    RetentionChange.of(planContext, brokers).check(changedFirst, nodeQueries, findings);
+  }
+
+  private void checkTopics(NodeQueries nodeQueries, Findings findings) {
     if (changing.isEmpty()) {
       return;
     }

@@ -2,22 +2,21 @@ package io.groundwork.controller.component.kafka.topics;
 
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.KafkaTopics.Part;
+import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
-import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.agent.topics.WantedTopic;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
-/** Adds the phases that create and change the topics of the inventory to those of the brokers. */
+/** Defines the phases that create and change the topics of the inventory. */
 public final class TopicPhases {
   /** The title of the phase that changes the settings of existing topics before any restart. */
   public static final String BEFORE_RESTARTS = "Topic settings";
@@ -25,44 +24,46 @@ public final class TopicPhases {
   /** The title of the phase that does the rest, once all brokers run as the inventory says. */
   public static final String AFTER_RESTARTS = "Topics";
 
-  private TopicPhases() {}
+  private final Brokers brokers;
+  private final List<WantedTopic> topics;
 
-  /**
-   * Returns the same phases if the inventory has no topics.
-   *
-   * @param phases the last one finishes the installation
-   * @param defaults the stricter defaults before which topics must get their own settings
-   */
-  public static List<Phase> addTo(
-      List<Phase> phases, Inventory inventory, Brokers brokers, List<PolicyChange> defaults) {
-    List<WantedTopic> topics =
-        ListedTopic.all(inventory).stream().map(ListedTopic::wanted).toList();
-    if (topics.isEmpty()) {
-      return phases;
-    }
-    List<Phase> all = new ArrayList<>(phases);
-    Gate ready = new TopicsReady(brokers, topics.stream().map(WantedTopic::name).toList());
-    all.add(all.size() - 1, phase(AFTER_RESTARTS, Part.ALL, topics, brokers, List.of(ready)));
-    // A phase between those that wait for a restart and the restart would release them early.
-    int first = 0;
-    while (!all.get(first).waitsForRestart() && all.get(first).rollingRestartPolicy() == null) {
-      first++;
-    }
-    all.add(first, phase(BEFORE_RESTARTS, earlyPart(topics, defaults), topics, brokers, List.of()));
-    return List.copyOf(all);
+  public TopicPhases(PlanContext planContext, Brokers brokers) {
+    this.brokers = brokers;
+    this.topics =
+        ListedTopic.all(planContext.inventory()).stream().map(ListedTopic::wanted).toList();
+  }
+
+  /** Returns the phase before any restart that repairs need not wait for; none without topics. */
+  public List<Phase> settings() {
+    return phase(BEFORE_RESTARTS, Part.BEFORE_RESTARTS, List.of());
   }
 
   /**
-   * Requires an answer only if messages depend on it. The plan refuses the same runs for a cluster
-   * that does not answer, so all others can still repair one.
+   * Returns the phase before a lower default, for whose gate all brokers wait. It requires an
+   * answer only if messages depend on it, so that other runs can still repair a cluster.
    */
-  private static Part earlyPart(List<WantedTopic> topics, List<PolicyChange> defaults) {
-    Map<String, WantedTopic> listed = new TreeMap<>();
-    topics.forEach(topic -> listed.put(topic.name(), topic));
-    return defaults.stream()
-            .allMatch(each -> new DefaultRetention(each, listed, Set.of()).possiblyLate().isEmpty())
-        ? Part.BEFORE_RESTARTS
-        : Part.BEFORE_LOWER_DEFAULT;
+  public List<Phase> settingsBefore(RetentionChange retention) {
+    Part part = retention.needsTopicSettings() ? Part.BEFORE_LOWER_DEFAULT : Part.BEFORE_RESTARTS;
+    return phase(BEFORE_RESTARTS, part, retention.gates());
+  }
+
+  /** Returns the phase after all restarts; none without topics. */
+  public List<Phase> rest() {
+    Gate ready = new TopicsReady(brokers, topics.stream().map(WantedTopic::name).toList());
+    return topics.isEmpty() ? List.of() : phase(AFTER_RESTARTS, Part.ALL, List.of(ready));
+  }
+
+  /** Inserts phases before the first one that writes the brokers' files or restarts them. */
+  public static List<Phase> insertBeforeRestarts(List<Phase> inserted, List<Phase> phases) {
+    // A phase between those that wait for a restart and the restart would release them early.
+    int first = 0;
+    while (!phases.get(first).waitsForRestart()
+        && phases.get(first).rollingRestartPolicy() == null) {
+      first++;
+    }
+    List<Phase> all = new ArrayList<>(phases);
+    all.addAll(first, inserted);
+    return List.copyOf(all);
   }
 
   /** Checks whether a phase changes topics. */
@@ -79,13 +80,22 @@ public final class TopicPhases {
     return phases.stream().map(each -> changesTopics(each) ? each.with(Map.of()) : each).toList();
   }
 
-  private static Phase phase(
-      String title, Part part, List<WantedTopic> topics, Brokers brokers, List<Gate> gates) {
+  private List<Phase> phase(String title, Part part, List<Gate> gates) {
+    if (topics.isEmpty() && gates.isEmpty()) {
+      return List.of();
+    }
+    boolean doOthersRun =
+        brokers.reachable().stream()
+            .anyMatch(
+                each -> each.process().isListening() && !each.name().equals(brokers.queryHost()));
+    Route route = doOthersRun ? Route.ANY_BROKER : Route.OWN_BROKER;
     List<Resource> resources =
         TopicReader.batches(topics).stream()
-            .<Resource>map(some -> new KafkaTopics(Broker.UNIT, brokers.servers(), part, some))
+            .<Resource>map(
+                some -> new KafkaTopics(Broker.UNIT, brokers.servers(), route, part, some))
             .toList();
-    return new Phase(
-        Broker.NAME, title, false, Map.of(brokers.queryHost(), resources), null, gates);
+    Map<String, List<Resource>> work =
+        topics.isEmpty() ? Map.of() : Map.of(brokers.queryHost(), resources);
+    return List.of(new Phase(Broker.NAME, title, false, work, null, gates));
   }
 }

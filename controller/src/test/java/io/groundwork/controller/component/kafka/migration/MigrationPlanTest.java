@@ -2,7 +2,10 @@ package io.groundwork.controller.component.kafka.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaClusterSettings;
+import io.groundwork.agent.resource.KafkaTopics;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
@@ -45,6 +48,27 @@ class MigrationPlanTest {
         .contains("zookeeper.metadata.migration.enable=true", ":2181/kafka");
     assertThat(lab.steps()).isEmpty();
     assertThat(lab.finish()).isZero();
+  }
+
+  @Test
+  void newTopicsAndALowerDefaultWaitForTheEndOfTheMigration() {
+    lab.cluster
+        .set("/components/kafka/topics", "{b: {replicas: 1, min_in_sync: 1, retention: 7d}}")
+        .set("/components/kafka/properties/log.retention.hours", "1");
+    List<Resource> resources =
+        lab.want("migrating").steps().stream()
+            .flatMap(step -> step.phases().stream())
+            .filter(phase -> phase.component().equals(Broker.NAME))
+            .flatMap(phase -> phase.resourcesByHost().getOrDefault("node1", List.of()).stream())
+            .toList();
+
+    assertThat(resources)
+        .anyMatch(KafkaTopics.class::isInstance)
+        .noneMatch(
+            each -> each instanceof KafkaTopics topics && topics.part() == KafkaTopics.Part.ALL)
+        .noneMatch(each -> each instanceof File file && file.content().contains("retention.hours"));
+    assertThat(lab.cluster.file(Broker.PROPERTIES, Broker.NAME, "node1").content())
+        .contains("log.retention.hours=1");
   }
 
   @Test

@@ -185,11 +185,6 @@ class TopicChecksTest {
         .map(Finding::why)
         .containsExactly("it is unknown whether they have these settings yet: timed out");
 
-    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
-    assertThat(FindingText.errors(plan("{clicks: {retention: 7d}}", KafkaTopics.Part.ALL)))
-        .map(Finding::why)
-        .containsExactly(
-            "it is unknown whether they have these settings yet: no broker is running");
     assertThat(FindingText.errors(plan("{clicks: {replicas: 3}}", KafkaTopics.Part.ALL))).isEmpty();
   }
 

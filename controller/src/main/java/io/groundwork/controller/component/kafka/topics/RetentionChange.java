@@ -1,0 +1,170 @@
+package io.groundwork.controller.component.kafka.topics;
+
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.agent.topics.RetentionPolicy;
+import io.groundwork.agent.topics.WantedTopic;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.SettingOverride;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.topics.DefaultRetention.Start;
+import io.groundwork.inventory.Host;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The brokers that would start with a default that keeps fewer messages, and the rule for that: no
+ * broker gets it before {@link TopicsSpared} has passed. The gate needs a running cluster, so
+ * stopped brokers start with their former policy first.
+ */
+public final class RetentionChange {
+
+  private final Brokers brokers;
+  private final Map<String, LowerDefault> byHost;
+  private final Map<String, WantedTopic> listed = new TreeMap<>();
+
+  private RetentionChange(
+      PlanContext planContext, Brokers brokers, Map<String, LowerDefault> byHost) {
+    this.brokers = brokers;
+    this.byHost = byHost;
+    byHost.values().removeIf(each -> !each.isLower());
+    if (!byHost.isEmpty()) {
+      ListedTopic.all(planContext.inventory())
+          .forEach(each -> listed.put(each.name(), each.wanted()));
+    }
+  }
+
+  /**
+   * Compares the inventory with what the brokers were started with. A new or reinstalled broker is
+   * compared with the broker that keeps least.
+   */
+  public static RetentionChange of(PlanContext planContext, Brokers brokers) {
+    Optional<RetentionLines> others =
+        brokers.reachable().stream()
+            .filter(RetentionChange::hasRun)
+            .map(RetentionChange::started)
+            .min(
+                Comparator.comparing(
+                    RetentionLines::policy,
+                    Comparator.comparingLong(RetentionPolicy::maxAge)
+                        .thenComparingLong(RetentionPolicy::maxSize)));
+    Map<String, LowerDefault> byHost = new LinkedHashMap<>();
+    for (Broker broker : brokers.reachable()) {
+      RetentionLines wanted = RetentionLines.of(broker.settings().properties());
+      (hasRun(broker) ? Optional.of(started(broker)) : others)
+          .ifPresent(former -> byHost.put(broker.name(), LowerDefault.ofEdit(former, wanted)));
+    }
+    return new RetentionChange(planContext, brokers, byHost);
+  }
+
+  /**
+   * Compares the files of the former installation with what the brokers were started with.
+   *
+   * @param accepted the values that the operator has named, by property
+   */
+  public static RetentionChange ofHandBack(
+      PlanContext planContext, Brokers brokers, Map<String, String> accepted) {
+    Map<String, LowerDefault> byHost = new LinkedHashMap<>();
+    for (Broker broker : brokers.reachable()) {
+      FormerMember former = broker.process().facts().former(Broker.UNIT);
+      if (former != null && hasRun(broker)) {
+        byHost.put(
+            broker.name(),
+            LowerDefault.ofHandBack(
+                started(broker),
+                RetentionLines.of(former.properties()),
+                RetentionLines.of(accepted)));
+      }
+    }
+    return new RetentionChange(planContext, brokers, byHost);
+  }
+
+  private static boolean hasRun(Broker broker) {
+    return !broker.process().directories().isEmpty();
+  }
+
+  private static RetentionLines started(Broker broker) {
+    return RetentionLines.of(broker.process().properties().values());
+  }
+
+  private List<DefaultRetention> defaults(Set<String> changedFirst) {
+    return byHost.values().stream()
+        .distinct()
+        .map(each -> new DefaultRetention(each, listed, changedFirst))
+        .toList();
+  }
+
+  /** Returns the gate before the first such start; none if no message depends on the cluster. */
+  public List<Gate> gates() {
+    List<DefaultRetention> guarded =
+        defaults(Set.of()).stream().filter(DefaultRetention::needsGate).toList();
+    return guarded.isEmpty() ? List.of() : List.of(new TopicsSpared(brokers, guarded));
+  }
+
+  /** Checks whether messages depend on settings that listed topics may not have yet. */
+  boolean needsTopicSettings() {
+    return defaults(Set.of()).stream().anyMatch(each -> !each.possiblyLate().isEmpty());
+  }
+
+  /**
+   * Checks whether the lower default waits for a second round of restarts. Without a stopped
+   * broker, the cluster may lack its quorum, or the only replica of a partition. A take-over has
+   * only one round.
+   */
+  public boolean needsSecondRound() {
+    return !gates().isEmpty()
+        && byHost.values().stream().allMatch(each -> each.cause() == LowerDefault.Cause.EDIT)
+        && brokers.reachable().stream().noneMatch(each -> each.process().isForeign())
+        && brokers.reachable().stream()
+            .anyMatch(each -> hasRun(each) && !each.process().isListening());
+  }
+
+  /** Returns the brokers as they must stay until the gate has passed. */
+  public Brokers beforeGate() {
+    if (gates().isEmpty()) {
+      return brokers;
+    }
+    return new Brokers(
+        brokers.all().stream().map(this::withFormerPolicy).toList(),
+        brokers.stage(),
+        brokers.metadataStore(),
+        brokers.queryHost(),
+        brokers.unreachable(),
+        brokers.topics());
+  }
+
+  private Broker withFormerPolicy(Broker broker) {
+    LowerDefault lower = byHost.get(broker.name());
+    if (lower == null) {
+      return broker;
+    }
+    Map<String, String> properties =
+        lower.former().replacingThoseOf(broker.settings().properties());
+    Host host = SettingOverride.with(broker.host(), Broker.NAME, "properties", properties);
+    return Broker.of(host, broker.id(), broker.process().facts(), broker.listeners());
+  }
+
+  /**
+   * Adds what the lower defaults would delete.
+   *
+   * @param changedFirst the topics whose settings the run changes before the gate
+   */
+  public void check(Set<String> changedFirst, NodeQueries nodeQueries, Findings findings) {
+    Start start = needsSecondRound() ? Start.WITH_FORMER_POLICY : Start.DIRECT;
+    for (DefaultRetention each : defaults(changedFirst)) {
+      if (ClusterTopics.canBeRead(brokers)) {
+        each.check(ClusterTopics.reader(brokers, nodeQueries), start, findings);
+      } else {
+        each.checkUnread("no broker is running", start, findings);
+      }
+    }
+  }
+}
