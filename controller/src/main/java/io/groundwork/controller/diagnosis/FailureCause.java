@@ -15,25 +15,65 @@ public final class FailureCause {
           "threads-exhausted",
           "heap-exhausted");
 
+  /** What Groundwork sees itself, and what explains the errors of the log. */
+  private static final Set<String> SEEN = Set.of("former-process");
+
+  /** What an error leaves behind until the next start, also when its cause is gone. */
+  private static final Set<String> LASTING = Set.of("log-directory-offline");
+
   private FailureCause() {}
+
+  /** Returns the cause in a log whose host cannot be asked. */
+  public static Optional<RecognizedCause> of(String message, String log) {
+    return of(message, log, PresentState.UNKNOWN);
+  }
 
   /**
    * Returns the cause. The first error of the log decides; known messages before or after it count
-   * only if they say more about the same failure.
+   * only if they say more about the same failure. A cause from the log counts only if the present
+   * state does not contradict it.
    *
    * @param message what Groundwork itself has seen; may be empty
-   * @return a cause without a name if the error is not a known one
+   * @return a cause without a name if the error is not a known one, or if its cause is gone
    */
-  public static Optional<RecognizedCause> of(String message, String log) {
-    KnownCauses known = KnownCauses.builtIn();
+  public static Optional<RecognizedCause> of(String message, String log, PresentState state) {
+    return holding(KnownCauses.builtIn(), message + "\n" + state.service(), log, state);
+  }
+
+  private static Optional<RecognizedCause> holding(
+      KnownCauses known, String message, String log, PresentState state) {
+    RecognizedCause cause = find(known, message, log).orElse(null);
+    if (cause == null) {
+      return Optional.empty();
+    }
+    KnownCauses row = known.only(Set.of(cause.name()));
+    String now = row.find(message).isPresent() ? null : state.contradiction(cause).orElse(null);
+    if (now == null) {
+      return Optional.of(cause);
+    }
+    boolean isFirstError =
+        LogError.first(log).flatMap(error -> row.find(error.entry())).isPresent();
+    return known
+        .only(LASTING)
+        .find(log)
+        .or(
+            () ->
+                isFirstError
+                    ? Optional.empty()
+                    : holding(known.without(cause.name()), message, log, state))
+        .or(() -> Optional.of(gone(cause, now)));
+  }
+
+  private static Optional<RecognizedCause> find(KnownCauses known, String message, String log) {
     Optional<LogError> first = LogError.first(log);
     if (first.isEmpty() || !first.get().isCertain()) {
       return known.find(message + "\n" + log).or(() -> first.map(FailureCause::unknown));
     }
     LogError error = first.get();
     return known
-        .only(DECISIVE)
-        .find(log)
+        .only(SEEN)
+        .find(message)
+        .or(() -> known.only(DECISIVE).find(log))
         .or(
             () ->
                 known.find(
@@ -42,8 +82,15 @@ public final class FailureCause {
         .or(() -> Optional.of(unknown(error)));
   }
 
+  private static RecognizedCause gone(RecognizedCause cause, String now) {
+    return RecognizedCause.withoutRow(
+        "the log has an earlier error, but " + now,
+        "See the diagnosis. If the service has not recovered by itself, restart it, then run Groundwork again.",
+        cause.line());
+  }
+
   private static RecognizedCause unknown(LogError error) {
-    return new RecognizedCause(
-        "", "first error in the log: " + error.text(), "See the diagnosis.", error.line(), false);
+    return RecognizedCause.withoutRow(
+        "first error in the log: " + error.text(), "See the diagnosis.", error.line());
   }
 }

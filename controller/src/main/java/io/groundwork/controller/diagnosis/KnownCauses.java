@@ -3,6 +3,7 @@ package io.groundwork.controller.diagnosis;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.groundwork.controller.diagnosis.PresentState.Symptom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,6 +47,11 @@ public final class KnownCauses {
     return new KnownCauses(causes.stream().filter(cause -> names.contains(cause.name())).toList());
   }
 
+  /** Returns the table without a row. */
+  KnownCauses without(String name) {
+    return new KnownCauses(causes.stream().filter(cause -> !cause.name().equals(name)).toList());
+  }
+
   List<Cause> all() {
     return causes;
   }
@@ -78,13 +84,14 @@ public final class KnownCauses {
   }
 
   /**
-   * Reads the table of causes: a list of maps with the texts name, pattern, means and next, and
-   * {@code lasts: true} if the failure repeats at every start.
+   * Reads the table of causes: a list of maps with the texts name, pattern, means and next, and the
+   * optional ones that the top of the file explains.
    */
   private static final class CauseTable {
     private static final String FILE = "causes.yaml";
     private static final String LASTS = "lasts";
-    private static final List<String> KEYS = List.of("name", "pattern", "means", "next", LASTS);
+    private static final String WHILE = "while";
+    private static final List<String> REQUIRED = List.of("name", "pattern", "means", "next");
 
     private CauseTable() {}
 
@@ -112,18 +119,22 @@ public final class KnownCauses {
       Map<String, String> row = new HashMap<>();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         String key = parser.currentName();
-        require(KEYS.contains(key) && parser.nextToken().isScalarValue(), parser);
+        boolean isKnown = REQUIRED.contains(key) || key.equals(LASTS) || key.equals(WHILE);
+        require(isKnown && parser.nextToken().isScalarValue(), parser);
         require(row.put(key, parser.getText().strip()) == null, parser);
       }
       boolean lasts = row.containsKey(LASTS);
-      require(row.size() == KEYS.size() - (lasts ? 0 : 1), parser);
+      require(row.keySet().containsAll(REQUIRED), parser);
+      String[] condition = row.getOrDefault(WHILE, "").split(" ", 2);
       require(!lasts || "true".equals(row.get(LASTS)), parser);
       return new Cause(
           row.getOrDefault("name", ""),
           Pattern.compile(row.getOrDefault("pattern", ""), Pattern.MULTILINE),
           row.getOrDefault("means", ""),
           row.getOrDefault("next", ""),
-          lasts);
+          lasts,
+          row.containsKey(WHILE) ? Symptom.valueOf(condition[0]) : null,
+          condition.length == 2 ? condition[1] : "");
     }
 
     private static void require(boolean right, JsonParser parser) {
@@ -144,9 +155,23 @@ public final class KnownCauses {
    * @param next what to do next
    * @param line the original line with the message
    * @param isPermanent whether the failure repeats at every start until the cause is fixed
+   * @param symptom what the host must show while the cause holds; null if that cannot be asked
+   * @param subject the path, name or address that has the symptom
    */
   public record RecognizedCause(
-      String name, String meaning, String next, String line, boolean isPermanent) {}
+      String name,
+      String meaning,
+      String next,
+      String line,
+      boolean isPermanent,
+      @Nullable Symptom symptom,
+      String subject) {
+
+    /** Describes a line of a log for which the table has no explanation. */
+    static RecognizedCause withoutRow(String meaning, String next, String line) {
+      return new RecognizedCause("", meaning, next, line, false, null, "");
+    }
+  }
 
   /**
    * A known message and its meaning, a row of {@code causes.yaml}.
@@ -157,7 +182,14 @@ public final class KnownCauses {
    * @param next what to do next
    * @param isPermanent whether the failure repeats at every start until the cause is fixed
    */
-  record Cause(String name, Pattern pattern, String meaning, String next, boolean isPermanent) {
+  record Cause(
+      String name,
+      Pattern pattern,
+      String meaning,
+      String next,
+      boolean isPermanent,
+      @Nullable Symptom symptom,
+      String subject) {
     private static final int MOST_LINE = 300;
     private static final Pattern BLANK = Pattern.compile("\\$\\{(?<group>[A-Za-z]+)}");
 
@@ -171,7 +203,9 @@ public final class KnownCauses {
               filled(meaning, matcher),
               filled(next, matcher),
               line(text, matcher),
-              isPermanent)
+              isPermanent,
+              symptom,
+              filled(subject, matcher))
           : null;
     }
 

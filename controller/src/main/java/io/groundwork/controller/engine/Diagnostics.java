@@ -10,10 +10,12 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.FileCopy;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.diagnosis.FailureCause;
 import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
+import io.groundwork.controller.diagnosis.PresentState;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects symptoms from nodes, once for each unit or path, and looks for known causes in them. The
@@ -147,10 +150,41 @@ final class Diagnostics {
     if (reportedTargets.add(key(host, diagnosisRequest))) {
       report(host, diagnosisRequest, symptoms);
     }
-    Optional<RecognizedCause> cause = FailureCause.of(error, symptoms.logText());
-    return cause
-        .map(c -> new Reason(host, symptoms.state(), c.name(), c.meaning(), c.next(), c.line()))
+    return cause(host, diagnosisRequest, error, symptoms)
+        .map(
+            c ->
+                new Reason(
+                    host,
+                    symptoms.state(),
+                    c.name(),
+                    c.meaning(),
+                    c.next().replace("--limit HOST", "--limit " + host),
+                    c.line()))
         .orElseGet(() -> unknown(host, symptoms));
+  }
+
+  private Optional<RecognizedCause> cause(
+      String host, DiagnosisRequest request, String error, Symptoms symptoms) {
+    return FailureCause.of(
+        error,
+        symptoms.logText(),
+        new PresentState(
+            query -> context.sessionPool().ask(host, query),
+            symptoms.state(),
+            request.paths(),
+            user(host, request.unit())));
+  }
+
+  /** Returns the user of a unit of this run; null if it is not among them, or names none. */
+  private @Nullable String user(String host, String unit) {
+    return phaseList.hostPhases(host).stream()
+        .flatMap(hostPhase -> hostPhase.resources().stream())
+        .filter(resource -> resource instanceof Unit own && own.name().equals(unit))
+        .flatMap(resource -> ((Unit) resource).content().lines())
+        .filter(line -> line.startsWith("User="))
+        .map(line -> line.substring("User=".length()))
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -194,7 +228,8 @@ final class Diagnostics {
 
   /** Checks whether the log of a service shows a known cause. */
   boolean hasKnownCause(Gate.Suspect service) {
-    return FailureCause.of("", symptoms(service.host(), requestFor(service)).logText())
+    DiagnosisRequest request = requestFor(service);
+    return cause(service.host(), request, "", symptoms(service.host(), request))
         .filter(cause -> !cause.name().isEmpty())
         .isPresent();
   }

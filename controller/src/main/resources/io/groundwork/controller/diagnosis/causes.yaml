@@ -5,9 +5,15 @@
 # a gate need not wait after such a failure. Each row has an original message in
 # src/test/resources/causes/NAME.txt, and a test checks all of them. Releases change the wording of their
 # messages: add a row for each wording. In a log, only the first error and the lines before it count, except
-# for the rows that FailureCause names as decisive.
+# for the rows that FailureCause names as decisive. 'while' names the symptom, and its subject, that the host
+# must still show (PresentState.Symptom): otherwise the message does not count as the cause.
 
 # --- What the node itself records, whatever the software said ---
+
+- name: former-process
+  pattern: 'the former process runs again, as process (?<pid>\d+)'
+  means: the process of the former installation runs again (process ${pid}), and has the data and the port of the service
+  next: Keep whatever has started it from doing so; the failed step names it. Then run Groundwork again.
 
 - name: unit-stopped
   pattern: '^(?<unit>\S+) was stopped at (?<time>[^\n]+) and did not fail$'
@@ -17,7 +23,7 @@
 - name: file-system-full
   pattern: '^No room in (?<path>/[^:\n]*): (?<free>\d+ MB) free of (?<size>\d+ MB) at (?<at>[^\n]+)$'
   means: "the disk is full: ${path} has ${free} free of ${size}, on ${at}"
-  next: Free some space or use a larger disk, then run Groundwork again.
+  next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/disks.md.
   lasts: true
 
 # --- Kafka: data that belongs elsewhere ---
@@ -158,16 +164,22 @@
   next: Add the jar with the class to kafka.plugins, or correct the property, then run Groundwork again.
   lasts: true
 
+- name: topic-setting
+  pattern: 'config\.ConfigException: (?<why>[^\n]+)(?:\n[^\n]*){1,12}?\n\s*at [\w.]+\.LogConfig\$?\.fromProps'
+  means: "Kafka rejected a setting of a topic: ${why}"
+  next: The cluster stores it, not kafka.properties. Find the topic with 'kafka-configs.sh --describe --entity-type topics' at a broker that runs, and correct it with --alter. Then run Groundwork again.
+  lasts: true
+
 - name: kafka-setting
   pattern: 'org\.apache\.kafka\.common\.config\.ConfigException: (?<why>[^\n]+)'
   means: "Kafka rejected a setting: ${why}"
-  next: Correct it under kafka.properties in the inventory, then run Groundwork again.
+  next: Correct it under kafka.properties, or kafka-controller.properties for a controller, then run Groundwork again.
   lasts: true
 
 - name: kafka-listeners
   pattern: 'IllegalArgumentException: Error creating broker listeners from ''[^\n]*?'': (?<why>[^\n]+)'
   means: "Kafka rejected its listeners: ${why}"
-  next: Correct the listeners and listener.security.protocol.map under kafka.properties in the inventory, then run Groundwork again.
+  next: Correct kafka.listeners and listener.security.protocol.map in the inventory; an adopted cluster has its listeners under kafka.properties. Then run Groundwork again.
   lasts: true
 
 - name: kafka-settings-contradict
@@ -182,6 +194,7 @@
   pattern: 'Socket server failed to bind to (?<at>\S+): Address already in use'
   means: "${at} is in use by another process"
   next: See 'port' in the diagnosis to find the process. Stop it, or set another port in the inventory.
+  while: LISTENING ${at}
 
 - name: broker-address-missing
   pattern: 'Socket server failed to bind to (?<at>\S+): Cannot assign requested address'
@@ -192,16 +205,19 @@
   pattern: 'Socket server failed to bind to (?<name>[^\s:]+):\d+: Unresolved address'
   means: the host cannot resolve ${name}, its own name
   next: Compare /etc/hosts on the host with the inventory. To add the names of all hosts, run 'groundwork install'.
+  while: UNRESOLVED ${name}
 
 - name: kafka-name-unknown
   pattern: 'Error connecting to node (?<name>[^\s:]+):\d+ \(id: [^\n]*\n[^\n]*UnknownHostException'
   means: the name ${name} of another broker or controller cannot be resolved on this host
   next: Compare /etc/hosts on the host with the inventory. To add the names of the other hosts, run 'groundwork install'.
+  while: UNRESOLVED ${name}
 
 - name: zookeeper-name-unknown
   pattern: 'Unable to resolve address: (?<name>[^/\s]+)/<unresolved>'
   means: the name ${name} of a ZooKeeper member cannot be resolved on this host
   next: Compare /etc/hosts on the host with the inventory. To add the names of the other hosts, run 'groundwork install'.
+  while: UNRESOLVED ${name}
 
 - name: zookeeper-unreachable
   pattern: 'ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: (?<state>\w+)'
@@ -266,6 +282,7 @@
   pattern: 'Unable to create data directory (?<dir>\S+)'
   means: ZooKeeper cannot write to ${dir}
   next: See 'owners' and 'mounts' in the diagnosis. The directory must be on a writable file system, and the user zookeeper must own it.
+  while: DENIED ${dir}
 
 - name: zookeeper-setting
   pattern: 'ConfigException: Error processing (?<file>\S+)(?:\n[^\n]*){1,12}?\nCaused by: [\w.]+: (?<why>[^\n]+)'
@@ -283,6 +300,7 @@
   pattern: 'Cannot open channel to (?<id>\d+) at election address (?<name>[^/\s]+)/<unresolved>'
   means: the name ${name} of member ${id} cannot be resolved on this host
   next: Compare /etc/hosts on the host with the inventory. To add the names of the other hosts, run 'groundwork install'.
+  while: UNRESOLVED ${name}
 
 # --- memory ---
 
@@ -370,16 +388,25 @@
   pattern: 'No space left on device'
   means: a file system is full, or has no free inodes
   next: See 'disk' in the diagnosis, and run 'df -i' on the host. Free some space, then run Groundwork again.
+  while: FULL
 
 - name: disk-read-only
   pattern: '(?<path>/[^\s(]+):? \(?Read-only file system'
   means: "${path} is on a file system that is mounted read-only, possibly after a disk error"
   next: Check the kernel log on the host. Repair the disk, and mount it writable.
+  while: READ_ONLY ${path}
+
+# The port is part of the service's present state, which precedes the log in the text.
+- name: files-of-another-process
+  pattern: 'port (?<port>\d+) in use by (?<who>java \([^)]*\))(?=[\s\S]*(?:AccessDeniedException|\(Permission denied\)))'
+  means: another process, ${who}, has the port ${port} of the service, and probably its files
+  next: Stop that process, and keep it from being started again. Then run Groundwork again.
 
 - name: permission-denied
   pattern: '(?:AccessDeniedException: (?<path>/\S+)|(?<file>/[^\s(]+) \(Permission denied\))'
   means: the user of the service has no permission for ${path}${file}
   next: See 'owners' in the diagnosis. Give the directory to the user that the service runs as.
+  while: DENIED ${path}${file}
 
 - name: files-exhausted
   pattern: 'Too many open files'
@@ -390,6 +417,11 @@
   pattern: '(?:none of the specified log dirs from|all log dirs in) (?<dirs>\S+) (?:can be created or validated|have failed)'
   means: none of Kafka's log directories can be used (${dirs})
   next: The preceding lines of the journal show the reason. Check 'disk', 'mounts' and 'owners' in the diagnosis.
+
+- name: log-directory-offline
+  pattern: 'Stopping serving logs in dir (?<dir>\S+)'
+  means: the broker has taken ${dir} offline after an I/O error, and uses it again only after a restart
+  next: Check 'disk', 'mounts' and 'owners' in the diagnosis. Then run 'groundwork restart --only kafka --limit HOST'.
 
 - name: metadata-directory-failed
   pattern: '(?:Shutdown broker because the metadata log dir (?<dir>\S+) has failed|Encountered I/O error in metadata log directory (?<path>\S+)\. Cannot continue)'
@@ -500,6 +532,7 @@
   pattern: '\[(?:RaftManager|NodeToControllerChannelManager) [^\]]*\] Connection to node -?\d+ \((?<at>\S+)\) could not be established'
   means: the controller at ${at} does not answer
   next: Check whether kafka-controller.service runs there, and whether a firewall blocks the port ('groundwork check').
+  while: SILENT ${at}
 
 - name: no-active-controller
   pattern: 'Unable to register the broker because the RPC got timed out|unable to register with the controller quorum'

@@ -113,7 +113,7 @@ class KnownCausesTest {
 
   @Test
   void theTableKeepsItsOrder() {
-    assertThat(List.copyOf(KnownCauses.builtIn().all()).get(0).name()).isEqualTo("unit-stopped");
+    assertThat(List.copyOf(KnownCauses.builtIn().all()).get(0).name()).isEqualTo("former-process");
   }
 
   private static RecognizedCause recognize(String name) {

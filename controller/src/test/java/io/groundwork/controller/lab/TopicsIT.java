@@ -110,7 +110,7 @@ class TopicsIT {
     clients.commit("audit", "busy", 1);
 
     assertThat(run(0, inventory, "remove", "--topic", "busy", "--yes"))
-        .contains("last write: 20", "audit (not reading now", "auto.create.topics.enable is on");
+        .contains("last write: 20", "audit (no member reads it", "auto.create.topics.enable is on");
     assertThat(clients.topics()).contains(LabState.TOPIC).doesNotContain("busy");
   }
 

@@ -29,14 +29,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Deletes one topic: shows what it holds and who reads it, refuses while it is in use, and asks for
  * consent. Kafka does not list producers, so a topic counts as written to if it grows meanwhile.
+ * Consumers that assign partitions themselves are no members, so a group also counts as reading if
+ * its offsets move.
  */
 public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent consent)
     implements Operation {
-  private static final Duration WATCHED = Duration.ofSeconds(5);
+  /** Longer than the 5 s after which Kafka's consumers commit by default. */
+  private static final Duration WATCHED = Duration.ofSeconds(6);
 
   @Override
   public void run(RunContext context) {
@@ -160,12 +164,38 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
           "it is in use: members of " + Format.shortList(groups) + " read it",
           "Stop these consumers, then run the command again. One that was killed counts until its session ends, 45 s by default.");
     }
+    List<String> moved = movedGroups(first, now);
+    if (!moved.isEmpty()) {
+      throw refuse(
+          context,
+          "it is in use: the offsets of "
+              + Format.shortList(moved)
+              + " have moved since this command began",
+          "Stop these consumers, then run the command again. They need not be members of their group, as with Flink and Spark.");
+    }
     if (!now.ends().equals(first.ends())) {
       throw refuse(
           context,
           "it is in use: messages have arrived since this command began",
           "Stop its producers, then run the command again.");
     }
+  }
+
+  /** Returns the groups that have committed another offset, or their first one. */
+  private static List<String> movedGroups(TopicContents first, TopicContents now) {
+    Map<String, Map<Integer, Long>> before =
+        first.readers().stream()
+            .collect(
+                Collectors.toMap(TopicContents.Reader::group, TopicContents.Reader::committed));
+    return now.readers().stream()
+        .filter(
+            each ->
+                !before
+                    .getOrDefault(each.group(), Map.of())
+                    .entrySet()
+                    .containsAll(each.committed().entrySet()))
+        .map(TopicContents.Reader::group)
+        .toList();
   }
 
   private boolean isListed(RunContext context) {

@@ -52,7 +52,7 @@ class RemoveTopicOperationTest {
               .contains(
                   "clicks: 1 partition, about 120 messages, 120 kB in each replica",
                   "last write: 2023-11-14T22:13:20Z",
-                  "readers: billing (not reading now, 50 unread)");
+                  "readers: billing (no member reads it, 50 unread)");
           return true;
         };
 
@@ -75,6 +75,18 @@ class RemoveTopicOperationTest {
   void aTopicThatIsReadStays() {
     clicks.readBy("search", 120, true);
     assertRefused(remove("clicks", false, UserConsent.GIVEN), "members of search read it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"billing", "flink"})
+  void aGroupWithoutMembersWhoseOffsetsAdvanceIsAReader(String group) {
+    UserConsent slow =
+        question -> {
+          clicks.readBy(group, 90, false);
+          return true;
+        };
+
+    assertRefused(remove("clicks", false, slow), "the offsets of " + group + " have moved");
   }
 
   @Test

@@ -201,7 +201,12 @@ public record Brokers(
             listener.name().equals(protocol) && listener.name().equals(KeptListeners.PLAINTEXT);
         byListener
             .computeIfAbsent(
-                isUsual ? "" : " (" + listener.name() + ", " + protocol + ")",
+                isUsual
+                    ? ""
+                    : " ("
+                        + (listener.name().equals(protocol) ? "" : listener.name() + ", ")
+                        + protocol
+                        + ")",
                 name -> new ArrayList<>())
             .add(listener.on(broker.host().address()).toString());
       }

@@ -42,7 +42,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
     return "%s (%s, %d unread)"
         .formatted(
             reader.group(),
-            reader.isActive() ? "reading now" : "not reading now",
+            reader.isActive() ? "reading now" : "no member reads it",
             contents.unread(reader, contents.ends()));
   }
 

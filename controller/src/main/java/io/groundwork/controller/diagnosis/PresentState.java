@@ -1,0 +1,139 @@
+package io.groundwork.controller.diagnosis;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks a host whether a cause from its log still holds. A question without a clear answer
+ * contradicts nothing.
+ *
+ * @param host sends a query to the host
+ * @param service the state of the unit and its port, as the diagnosis describes it
+ * @param directories the service's data directories
+ * @param user the service's user; null if it is unknown
+ */
+public record PresentState(
+    Function<NodeQuery.ReadOnly, Answer> host,
+    String service,
+    List<String> directories,
+    @Nullable String user) {
+
+  /** The state of a service whose host is not asked. */
+  public static final PresentState UNKNOWN =
+      new PresentState(query -> new Answer.Failure("not asked", true), "", List.of(), null);
+
+  private static final int MILLIS = 5000;
+
+  /** A file system has room with this many bytes, or a twentieth of its size if that is less. */
+  private static final long ROOM = 64L << 20;
+
+  private static final long INODES = 100;
+
+  /** Where a service writes besides its data directories. */
+  private static final List<String> USUAL = List.of("/var/lib", "/var/log", "/var/cache", "/tmp");
+
+  private static final Pattern PATH = Pattern.compile("(?<=\\s)/[^\\s:(),]+");
+  private static final Pattern ADDRESS = Pattern.compile("(?:.*/)?\\[?([^\\[\\]]+)]?:([0-9]{1,5})");
+
+  /** What must be true now if a cause holds. */
+  public enum Symptom {
+    /** A file system of the service has no room. */
+    FULL,
+    /** The subject, a path, is on a file system that is mounted read-only. */
+    READ_ONLY,
+    /** The service's user cannot read or write the subject, a path. */
+    DENIED,
+    /** A process listens on the subject, an address with a port. */
+    LISTENING,
+    /** The subject, a name, cannot be resolved. */
+    UNRESOLVED,
+    /** The subject, an address with a port, accepts no connection. */
+    SILENT
+  }
+
+  /** Returns what the host shows in place of the symptom of a cause; empty if it may hold. */
+  Optional<String> contradiction(RecognizedCause cause) {
+    if (cause.symptom() == null) {
+      return Optional.empty();
+    }
+    String subject = cause.subject();
+    return switch (cause.symptom()) {
+      case FULL -> room(cause.line());
+      case READ_ONLY ->
+          diskOf(subject)
+              .filter(Answer.Disk::isWritable)
+              .map(disk -> disk.mountPoint() + " is writable now");
+      case DENIED ->
+          when(
+              user != null
+                  && succeeds(
+                      "runuser", "-u", user, "--", "test", "-r", subject, "-a", "-w", subject),
+              "the user " + user + " can read and write " + subject + " now");
+      case LISTENING -> {
+        String port = "port " + subject.substring(subject.lastIndexOf(':') + 1);
+        yield when(service.contains(port + " closed"), "no process listens on " + port + " now");
+      }
+      case UNRESOLVED ->
+          when(succeeds("getent", "ahosts", "--", subject), subject + " can be resolved now");
+      case SILENT -> when(accepts(subject), subject + " accepts connections now");
+    };
+  }
+
+  private static Optional<String> when(boolean isTrue, String text) {
+    return isTrue ? Optional.of(text) : Optional.empty();
+  }
+
+  /** Looks at the file system of the path in the message, else at all that the service uses. */
+  private Optional<String> room(String message) {
+    Matcher path = PATH.matcher(message);
+    List<Answer.Disk> disks =
+        path.find()
+            ? diskOf(path.group()).stream().toList()
+            : disks(Stream.concat(directories.stream(), USUAL.stream()).toList());
+    return when(
+        !disks.isEmpty() && disks.stream().allMatch(PresentState::hasRoom),
+        "the disks have room now");
+  }
+
+  private static boolean hasRoom(Answer.Disk disk) {
+    return disk.free() > Math.min(ROOM, (disk.used() + disk.free()) / 20)
+        && (disk.inodes() == 0 || disk.freeInodes() >= INODES);
+  }
+
+  /** A file that could not be created is measured by the nearest directory above it. */
+  private Optional<Answer.Disk> diskOf(String path) {
+    List<String> upwards = new ArrayList<>();
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      upwards.add(path.substring(0, end));
+    }
+    return disks(upwards).stream().findFirst();
+  }
+
+  private List<Answer.Disk> disks(List<String> paths) {
+    return host.apply(new NodeQuery.DiskUsage(paths, MILLIS)) instanceof Answer.Disks answer
+        ? answer.disks()
+        : List.of();
+  }
+
+  private boolean succeeds(String... command) {
+    return host.apply(new NodeQuery.ExitCode(List.of(command), MILLIS)) instanceof Answer.Text exit
+        && exit.text().equals("0");
+  }
+
+  private boolean accepts(String address) {
+    Matcher parts = ADDRESS.matcher(address);
+    return parts.matches()
+        && host.apply(
+                new NodeQuery.Connect(parts.group(1), Integer.parseInt(parts.group(2)), MILLIS))
+            instanceof Answer.Text;
+  }
+}
