@@ -37,6 +37,15 @@ public record TopicState(
           "__remote_log_metadata");
 
   /**
+   * Kafka's own topics by the brokers' property that sets their replicas when Kafka creates them.
+   */
+  public static final Map<String, String> BY_REPLICATION_FACTOR =
+      Map.of(
+          "offsets.topic.replication.factor", "__consumer_offsets",
+          "transaction.state.log.replication.factor", "__transaction_state",
+          "share.coordinator.state.topic.replication.factor", "__share_group_state");
+
+  /**
    * One partition.
    *
    * @param leader id of its leader; -1 if there is none

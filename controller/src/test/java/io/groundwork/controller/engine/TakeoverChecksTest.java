@@ -242,6 +242,22 @@ class TakeoverChecksTest {
   }
 
   @Test
+  void theNameThatAdoptHasWrittenDownIsNoChangeButAnotherPortIs() {
+    String advertised = "/components/kafka/properties/advertised.listeners";
+    cluster
+        .set("/components/kafka/properties/listeners", "'PLAINTEXT://:9092'")
+        .set(advertised, "'PLAINTEXT://{host}.example:9092'");
+    onNode2(broker().with("listeners=PLAINTEXT://:9092\nadvertised.listeners=PLAINTEXT://:9092"));
+    String change = "takeover-values: advertised.listeners";
+
+    assertThat(FindingText.problems(cluster.preflight("kafka")))
+        .noneMatch(each -> each.contains(change));
+    cluster.set(advertised, "'PLAINTEXT://{host}.example:443'");
+    assertThat(FindingText.problems(cluster.preflight("kafka")))
+        .anyMatch(each -> each.contains(change));
+  }
+
+  @Test
   void aBrokerWithAGeneratedIdKeepsIt() {
     cluster.set("/hosts/node2/kafka/id", "1001");
     cluster.facts("node2").listener(9092, BROKER);

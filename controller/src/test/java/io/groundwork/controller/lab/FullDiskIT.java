@@ -40,7 +40,9 @@ class FullDiskIT {
             .set("/hosts/node1/accept", "[data-place]") // Its small disk is a tmpfs.
             .set("/components/kafka/log_dirs", "[/var/lib/kafka, /data/2]")
             .set("/components/kafka/unprotected", "[logs, junk]")
-            .set(TOPICS, "{logs: {partitions: 4, properties: {segment.bytes: 20000000}}, junk: {partitions: 4}}");
+            .set(
+                TOPICS,
+                "{logs: {partitions: 4, properties: {segment.bytes: 20000000}}, junk: {partitions: 4}}");
   }
 
   @Test
@@ -104,7 +106,8 @@ class FullDiskIT {
   private TopicPartition fill(String topic) {
     String directory = lab.asRoot("node1", "cd /data/2; ls -d " + topic + "-? | head -n 1").strip();
     int number = Integer.parseInt(directory.substring(topic.length() + 1));
-    try (var producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer())) {
+    try (var producer =
+        new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer())) {
       assertThatThrownBy(
               () -> {
                 for (int sent = 0; sent < 1000; sent++) {

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command.adopt;
 
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.zookeeper.FormerMemberSettings;
@@ -29,6 +31,18 @@ final class SettingsReader {
     this.review = review;
     this.places = DataPlaces.read(member, questions);
     settings.set("id", member.id());
+    if (hasPrivateTmp(questions)) {
+      settings.remarks.add(
+          "Not taken over: PrivateTmp. Groundwork's unit shares /tmp, so that jcmd and jstack work");
+    }
+  }
+
+  private boolean hasPrivateTmp(Questions questions) {
+    String mounts = "/proc/" + member.process().pid() + "/mountinfo";
+    NodeQuery.ExitCode search =
+        new NodeQuery.ExitCode(
+            List.of("grep", "-q", "/systemd-private-[^ ]* /tmp ", mounts), Questions.MILLIS);
+    return questions.ask(member.host(), search).equals(new Answer.Text("0"));
   }
 
   ServiceSettings zookeeper() {

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.adopt;
 
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.agent.topics.TopicWords;
+import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class TopicLines {
       addFutureOffsets();
     }
     reports.topics().forEach(this::add);
+    new TreeMap<>(TopicState.BY_REPLICATION_FACTOR).forEach(this::addIfCreatedAlone);
     if (!raised.isEmpty()) {
       review.warn(
           null,
@@ -78,6 +80,33 @@ final class TopicLines {
     int wanted = withSpare(OFFSETS, Math.min(replicas, brokers), minimum);
     if (wanted > replicas) {
       settings.set(OFFSETS, Map.of("replicas", wanted));
+    }
+  }
+
+  /** Lists one of Kafka's own topics if the brokers' files would give it a single replica. */
+  private void addIfCreatedAlone(String property, String name) {
+    boolean isAlone =
+        cluster.brokers().stream()
+            .anyMatch(
+                broker ->
+                    "1".equals(broker.properties().get(property))
+                        && KafkaProperties.isRead(property, broker.version()));
+    if (!isAlone || brokers == 1 || settings.values.containsKey(name)) {
+      return;
+    }
+    TopicState state = reports.topics().get(name);
+    if (state == null) {
+      settings.set(
+          name,
+          Map.of("replicas", Math.min(USUAL_REPLICAS, brokers)),
+          "the brokers would create it with 1 replica");
+    } else {
+      settings.set(
+          name,
+          Map.of(
+              "replicas",
+              state.partitions().stream().mapToInt(each -> each.replicas().size()).max().orElse(1)),
+          "as it has them, whatever " + property + " says");
     }
   }
 

@@ -71,7 +71,7 @@ record ReplicaCounts(
     int minimum = Objects.requireNonNullElse(settings.minInSync(), state.minInSync());
     Integer wanted = settings.replicas();
     if (wanted != null && present.getMax() > wanted && minimum > wanted) {
-      refusals.add(belowMinimum(topic, wanted, minimum));
+      refusals.add(belowMinimum(topic, wanted, minimum, present.getMax()));
     } else if (wanted != null && present.getMin() < wanted) {
       more.put(topic, wanted);
     } else if (wanted != null && present.getMax() > wanted) {
@@ -82,7 +82,7 @@ record ReplicaCounts(
     }
   }
 
-  private static Finding belowMinimum(String topic, int wanted, int minimum) {
+  private static Finding belowMinimum(String topic, int wanted, int minimum, int present) {
     return new Finding(
         null,
         "kafka-replicas",
@@ -95,8 +95,20 @@ record ReplicaCounts(
             + minimum
             + ")",
         "producers with acks=all rely on that many copies",
-        "Set replicas to at least " + minimum + ", or lower min_in_sync of the topic, too.",
+        action(topic, wanted, Math.min(minimum, present)),
         false);
+  }
+
+  /** Kafka's own topics cannot have min_in_sync in the inventory. */
+  private static String action(String topic, int wanted, int least) {
+    String path = "kafka.topics." + topic;
+    return "Set "
+        + path
+        + ".replicas: "
+        + least
+        + (TopicState.INTERNAL.contains(topic)
+            ? ". The minimum of Kafka's own topics cannot be set in the inventory."
+            : ", or set " + path + ".min_in_sync: " + wanted + ".");
   }
 
   /** Returns the wanted numbers of all topics that differ. */

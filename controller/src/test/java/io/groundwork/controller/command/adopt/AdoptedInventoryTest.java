@@ -7,10 +7,13 @@ import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -254,6 +257,65 @@ class AdoptedInventoryTest {
   }
 
   @Test
+  void aStoredValueThatIsKafkasDefaultIsWrittenDownAndWarnedOf() throws IOException {
+    separateControllers();
+    cluster.eachBroker(each -> each.with("min.insync.replicas=2"));
+    cluster.reported.add(new Setting("min.insync.replicas", "1", Setting.Source.CLUSTER));
+
+    assertThat(cluster.adopt())
+        .containsOnlyOnce("min.insync.replicas: 1")
+        .containsPattern(
+            "min.insync.replicas: 1 +# stored in the cluster; the file had min.insync.replicas=2");
+    assertThat(kafka("k1").properties()).containsEntry("min.insync.replicas", "1");
+    assertThat(cluster.events(Event.Finding.class))
+        .filteredOn(finding -> finding.check().equals("stored-setting"))
+        .singleElement()
+        .asString()
+        .contains(
+            "min.insync.replicas=1 is in force, although the file has min.insync.replicas=2",
+            "acks=all waits for fewer replicas");
+  }
+
+  @Test
+  void theNameOfAVoterThatKafkaChoseIsWrittenDown() throws IOException {
+    separateControllers();
+    cluster.answers.put(
+        KafkaQuery.StoredVoters.class,
+        new Answer.Tree(
+            Map.of(
+                "100/CONTROLLER", "k1.example.com:9093",
+                "200/CONTROLLER", "k2.example.com:9093",
+                "300/CONTROLLER", "k3.example.com:9093")));
+
+    cluster.adopt();
+
+    assertThat(Controllers.settings(cluster.inventory().hosts().get("k2")).properties())
+        .containsEntry("advertised.listeners", "CONTROLLER://{host}.example.com:9093");
+  }
+
+  @Test
+  void factorsOfOneLeaveNoWarningForLaterCommands() throws IOException {
+    cluster.eachBroker(
+        each ->
+            each.with(
+                "offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1"));
+
+    cluster.adopt();
+
+    assertThat(kafka("k1").topics())
+        .containsOnlyKeys("__consumer_offsets", "__transaction_state")
+        .allSatisfy((name, topic) -> assertThat(topic.replicas()).isEqualTo(3));
+    assertThat(cluster.problems).noneMatch(problem -> problem.contains("replication.factor"));
+  }
+
+  @Test
+  void aPrivateTmpIsNamedAsNotTakenOver() throws IOException {
+    cluster.answers.put(NodeQuery.ExitCode.class, new Answer.Text("0"));
+
+    assertThat(cluster.adopt()).contains("# Not taken over: PrivateTmp.");
+  }
+
+  @Test
   void theNameThatABrokerAdvertisesByDefaultIsWrittenDown() throws IOException {
     cluster.eachBroker(each -> each.with("listeners=PLAINTEXT://:9092"));
     cluster.registered.replaceAll((id, address) -> "k" + id + ".example.com");
@@ -332,8 +394,7 @@ class AdoptedInventoryTest {
         .doesNotContain("zookeeper", "voters");
   }
 
-  @Test
-  void separateControllersGetTheirOwnRole() throws IOException {
+  private void separateControllers() {
     cluster = RunningCluster.combined(directory, "4.1.1");
     String voters = "controller.quorum.voters=" + RunningCluster.VOTERS.replace("@", "00@");
     for (int n : cluster.hosts) {
@@ -347,6 +408,11 @@ class AdoptedInventoryTest {
               .with(
                   "listeners=CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\nlog.dirs=/data/meta"));
     }
+  }
+
+  @Test
+  void separateControllersGetTheirOwnRole() throws IOException {
+    separateControllers();
 
     assertThat(cluster.adopt())
         .contains(

@@ -59,6 +59,9 @@ final class RunningCluster {
   final List<String> ownUnits = new ArrayList<>();
   boolean isSharedAccepted;
 
+  /** What validate says of the written inventory. */
+  final List<String> problems = new ArrayList<>();
+
   private final Map<String, TopicState> topics = new TreeMap<>();
   private final List<Event> events = new ArrayList<>();
   private final Path directory;
@@ -170,6 +173,7 @@ final class RunningCluster {
     components.forEach(each -> each.validate(Objects.requireNonNull(read.draft()), read.checks()));
     assertThat(read.hasErrors()).as("%s%n%s", read.problems(), Files.readString(file)).isFalse();
     inventory = read.inventory();
+    read.problems().forEach(problem -> problems.add(problem.toString()));
     return Files.readString(file);
   }
 

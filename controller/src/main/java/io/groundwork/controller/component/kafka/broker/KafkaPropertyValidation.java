@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.SettingProblems;
 import io.groundwork.controller.component.SettingProblems.Violation;
@@ -9,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
@@ -70,12 +72,6 @@ final class KafkaPropertyValidation {
           "offsets.topic.replication.factor",
           "transaction.state.log.replication.factor");
 
-  private static final Set<String> INTERNAL_REPLICAS =
-      Set.of(
-          "offsets.topic.replication.factor",
-          "transaction.state.log.replication.factor",
-          "share.coordinator.state.topic.replication.factor");
-
   private KafkaPropertyValidation() {}
 
   static void check(Inventory inventory, SettingProblems settings) {
@@ -101,9 +97,7 @@ final class KafkaPropertyValidation {
             }
           }
           Violation violation = isEncrypted ? SettingRules.property(name, OURS_IF_ENCRYPTED) : null;
-          return violation == null
-              ? evaluate(name, kafka.properties().get(name), brokers)
-              : violation;
+          return violation == null ? evaluate(name, kafka, brokers) : violation;
         });
     settings.checkProperties(
         h -> Broker.settings(h).properties(),
@@ -129,7 +123,8 @@ final class KafkaPropertyValidation {
         : null;
   }
 
-  private static @Nullable Violation evaluate(String name, @Nullable String value, int brokers) {
+  private static @Nullable Violation evaluate(String name, KafkaSettings kafka, int brokers) {
+    String value = kafka.properties().get(name);
     if (value == null) {
       return null;
     }
@@ -150,14 +145,25 @@ final class KafkaPropertyValidation {
           name + " is " + value + ", but the number of brokers is " + brokers,
           "set at most " + brokers + ", or these topics cannot be created");
     }
-    if (INTERNAL_REPLICAS.contains(name) && value.strip().matches("\\+?0*1") && brokers > 1) {
+    String topic = TopicState.BY_REPLICATION_FACTOR.get(name);
+    if (topic != null
+        && !hasReplicas(kafka.topics().get(topic))
+        && value.strip().matches("\\+?0*1")
+        && brokers > 1) {
       return Violation.warning(
           name
-              + " is 1, as in Apache's sample file: this topic fails with one of the "
+              + " is 1, as in Apache's sample file: if Kafka creates "
+              + topic
+              + " with it, that topic fails with one of the "
               + brokers
               + " brokers",
-          "remove the property, so that the topic gets up to three replicas");
+          "list the topic under kafka.topics with more replicas, or remove the property before Kafka creates it");
     }
     return SettingRules.property(name, OURS);
+  }
+
+  /** Checks whether the inventory sets a topic's replicas, which install then gives it. */
+  private static boolean hasReplicas(@Nullable TopicSettings topic) {
+    return topic != null && topic.replicas() != null;
   }
 }

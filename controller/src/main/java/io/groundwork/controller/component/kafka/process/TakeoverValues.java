@@ -3,12 +3,17 @@ package io.groundwork.controller.component.kafka.process;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.kafka.cluster.ControllerListener;
+import io.groundwork.controller.component.kafka.cluster.KeptListener;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +53,9 @@ public final class TakeoverValues {
     names.removeAll(COMPARED_ELSEWHERE);
     List<String> changes = new ArrayList<>();
     for (String name : names) {
+      if (name.equals(KeptListeners.ADVERTISED) && onlyWritesDownNames(before, after)) {
+        continue;
+      }
       String former = KafkaProperties.inForce(before, name, version);
       String wanted = KafkaProperties.inForce(after, name, version);
       if (KafkaProperties.isRead(name, version) && !isSame(name, former, wanted)) {
@@ -58,6 +66,36 @@ public final class TakeoverValues {
       }
     }
     return changes;
+  }
+
+  /**
+   * Checks whether the advertised listeners differ only in hosts that the former file left to
+   * Kafka. adopt writes down the names that Kafka had chosen, so these stay the same.
+   */
+  private static boolean onlyWritesDownNames(
+      Map<String, String> before, Map<String, String> after) {
+    Map<String, KeptListener> former = announced(before);
+    Map<String, KeptListener> wanted = announced(after);
+    return !former.isEmpty()
+        && former.keySet().equals(wanted.keySet())
+        && former.values().stream()
+            .allMatch(each -> isNamedAs(each, Objects.requireNonNull(wanted.get(each.name()))));
+  }
+
+  private static boolean isNamedAs(KeptListener former, KeptListener wanted) {
+    return former.equals(wanted) || (former.isOnEveryAddress() && former.port() == wanted.port());
+  }
+
+  /** Returns the listeners that clients and other members are sent to, by name. */
+  private static Map<String, KeptListener> announced(Map<String, String> properties) {
+    KeptListeners listeners = new KeptListeners(properties);
+    Map<String, KeptListener> byName = new HashMap<>();
+    listeners.advertised().forEach(each -> byName.put(each.name(), each));
+    ControllerListener controller = ControllerListener.of(listeners);
+    if (controller != null) {
+      byName.put(controller.bound().name(), controller.advertised());
+    }
+    return byName;
   }
 
   private static boolean isSame(String name, @Nullable String former, @Nullable String wanted) {
