@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.ReleasedSamples;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PublicInterfaceTest {
-  @Test
-  void nothingThatWasReleasedIsGone() throws IOException {
-    List<String> released = Files.readAllLines(ReleasedSamples.path("interface.txt"));
+  static List<Path> releases() {
+    return List.of(
+        ReleasedSamples.path("interface.txt"), ReleasedSamples.ofSecondRelease("interface.txt"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void nothingThatWasReleasedIsGone(Path list) throws IOException {
+    List<String> released = Files.readAllLines(list);
     List<String> gone = new ArrayList<>(released);
     gone.removeAll(PublicInterface.lines());
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the examples of version 1.0.0 keep their meaning. Beside each is a file with the
- * values that 1.0.0 read from it, after the hosts that have them. Neither may be changed.
+ * Checks that the examples of released versions keep their meaning. Beside each is a file with the
+ * values that its version read from it, after the hosts that have them. Neither may be changed.
  */
 class ReleasedInventoriesTest {
   private static final SecretSource SECRETS =
@@ -40,7 +40,10 @@ class ReleasedInventoriesTest {
       };
 
   static List<Path> examples() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("src/test/resources/inventories-1.0.0"))) {
+    try (Stream<Path> files =
+        Stream.concat(
+            Files.list(Path.of("src/test/resources/inventories-1.0.0")),
+            Files.list(Path.of("src/test/resources/inventories-1.1.0")))) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
     }
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Installs clusters with version 1.0.0, and continues with today's code. */
+/** Installs clusters with released versions, and continues with today's code. */
 @UnderLoad
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
@@ -35,12 +35,12 @@ class ReleaseUpgradeIT {
   @Test
   void aClusterNeedsNoChangeAndItsSavedPlanIsApplied() throws InterruptedException {
     HostsYaml inventory = lab.kafka4Inventory();
-    ReleasedVersion.run("install", "-i", inventory.write().toString()).expectExit(0);
+    ReleasedVersion.V1_0_0.run("install", "-i", inventory.write().toString()).expectExit(0);
     assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
 
     String file = inventory.set("/components/kafka/properties/num.io.threads", "6").write() + "";
     String plan = folder.resolve("threads.plan").toString();
-    ReleasedVersion.run("plan", "-i", file, "--out", plan).expectExit(2);
+    ReleasedVersion.V1_0_0.run("plan", "-i", file, "--out", plan).expectExit(2);
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("planned"))) {
       Groundwork.run("install", plan).expectExit(0);
       lab.endWithoutRefusal(load, "a plan of 1.0.0");
@@ -70,15 +70,47 @@ class ReleaseUpgradeIT {
             .set("/components/security/authority", folder.resolve("authority").toString())
             .set("/components/security/users", USERS);
     String file = inventory.write().toString();
-    ReleasedVersion.run("install", "-i", file).expectExit(0);
+    ReleasedVersion.V1_0_0.run("install", "-i", file).expectExit(0);
 
-    try (KafkaLoad password = KafkaLoad.start(client("orders", file), load("load-1"));
-        KafkaLoad key = KafkaLoad.start(client("billing", file), load("load-2"))) {
+    try (KafkaLoad password =
+            KafkaLoad.start(client(ReleasedVersion.V1_0_0, "orders", file), load("load-1"));
+        KafkaLoad key =
+            KafkaLoad.start(client(ReleasedVersion.V1_0_0, "billing", file), load("load-2"))) {
       Groundwork.install(inventory).expectExit(0);
       lab.endWithoutRefusal(password, "a password of 1.0.0");
       lab.endWithoutRefusal(key, "a certificate of 1.0.0");
     }
     assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
+  }
+
+  /** One cluster has what 1.1.0 added to every host: generations of keys, topics and quotas. */
+  @Test
+  void aClusterOfTheSecondReleaseContinuesWithoutARestart() throws Exception {
+    HostsYaml inventory =
+        lab.kafka4Inventory()
+            .set("/components/kafka/topics", "{kept: {partitions: 3, replicas: 3, retention: 30d}}")
+            .set("/components/security/encryption", "required")
+            .set("/components/security/authority", folder.resolve("authority").toString())
+            .set("/components/security/users", USERS)
+            .set("/components/security/default_quota", "{write: 100mb/s}");
+    String file = inventory.write().toString();
+    ReleasedVersion.V1_1_0.run("install", "-i", file).expectExit(0);
+    List<String> before = processes();
+
+    try (KafkaLoad key =
+        KafkaLoad.start(client(ReleasedVersion.V1_1_0, "billing", file), load("load-1"))) {
+      Groundwork.install(inventory).expectExit(0);
+      lab.endWithoutRefusal(key, "a certificate of 1.1.0");
+    }
+
+    assertThat(processes()).isEqualTo(before);
+    assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
+  }
+
+  private List<String> processes() {
+    return Lab.NODES.stream()
+        .map(node -> lab.asRoot(node, "systemctl show -p MainPID kafka kafka-controller"))
+        .toList();
   }
 
   @Test
@@ -99,10 +131,11 @@ class ReleaseUpgradeIT {
     return new LoadSettings(topic, 3, 20, 100, Duration.ofMinutes(15));
   }
 
-  /** Returns the settings that version 1.0.0 writes for a client. */
-  private Map<String, Object> client(String user, String inventory) throws IOException {
+  /** Returns the settings that a version writes for a client. */
+  private Map<String, Object> client(ReleasedVersion version, String user, String inventory)
+      throws IOException {
     Path files = folder.resolve(user);
-    ReleasedVersion.run("client", user, "-i", inventory, "-o", files.toString()).expectExit(0);
+    version.run("client", user, "-i", inventory, "-o", files.toString()).expectExit(0);
     return ClientSettings.read(files);
   }
 }

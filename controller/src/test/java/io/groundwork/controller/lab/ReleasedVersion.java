@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs version 1.0.0. It is taken from this repository's history, and builds itself once. */
-final class ReleasedVersion {
-  private static final String COMMIT = "bd64e11c";
-  private static final Path TREE = Lab.sources().resolve("controller/target/released-" + COMMIT);
+/** Runs a released version. It is taken from this repository's history, and builds itself once. */
+enum ReleasedVersion {
+  V1_0_0("bd64e11c"),
+  V1_1_0("a9234dd3");
+
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   private static final String EXTRACT =
@@ -22,14 +23,19 @@ final class ReleasedVersion {
       mv "$2.part" "$2"
       """;
 
-  private ReleasedVersion() {}
+  private final String commit;
+
+  ReleasedVersion(String commit) {
+    this.commit = commit;
+  }
 
   /** Runs a command and waits for its end. */
-  static CommandOutput run(String... arguments) {
+  CommandOutput run(String... arguments) {
+    Path tree = Lab.sources().resolve("controller/target/released-" + commit);
     List<String> extract =
-        List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", TREE + "", COMMIT);
+        List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", tree + "", commit);
     RunningCommand.start(Map.of(), extract).await(TIMEOUT).expectExit(0);
-    Stream<String> launcher = Stream.of(TREE.resolve("groundwork").toString());
+    Stream<String> launcher = Stream.of(tree.resolve("groundwork").toString());
     return RunningCommand.start(
             Map.of("GROUNDWORK_BUILD", "yes"),
             Stream.concat(launcher, Stream.of(arguments)).toList())

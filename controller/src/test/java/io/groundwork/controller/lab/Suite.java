@@ -59,7 +59,7 @@ public final class Suite {
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
   public static final String PLATFORMS = "platforms";
 
-  /** Clusters that the released version installed. */
+  /** Clusters that released versions installed. */
   static final String RELEASE = "release";
 
   /** Kubernetes and what runs on it. */

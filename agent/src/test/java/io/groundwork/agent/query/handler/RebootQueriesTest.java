@@ -151,4 +151,18 @@ class RebootQueriesTest {
     result = new CommandResult(1, "Error: rpmdb open failed");
     assertThat(ask(new Needed(MILLIS))).isInstanceOf(Answer.Failure.class);
   }
+
+  @Test
+  void aCommandThatSucceededUnderTheSecondReleaseIsNotRepeated() throws IOException {
+    String directory = "var/lib/groundwork/reboot-command/";
+    for (String name : List.of("attempt", "boot", "command", "exit", "output", "pid")) {
+      put(
+          directory + name,
+          Files.readString(Path.of("src/test/resources/release-1.1.0", directory + name)));
+    }
+
+    assertThat(start("first attempt", "echo patched"))
+        .isEqualTo(new Answer.Text("the command has succeeded in the interrupted run"));
+    assertThat(tree(new RebootQuery.CommandState(MILLIS))).containsValues("0", "patched");
+  }
 }

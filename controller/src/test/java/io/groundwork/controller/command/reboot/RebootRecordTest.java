@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.groundwork.controller.command.reboot.RebootRecord.Stage;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.fixture.ReleasedSamples;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Reads the frozen sample of the record that a round of reboots keeps on a node. */
 class RebootRecordTest {
   private static String sample() throws IOException {
-    return Files.readString(Path.of("src/test/resources/reboot-round-1"));
+    return Files.readString(ReleasedSamples.ofSecondRelease("reboot-round"));
   }
 
   @Test

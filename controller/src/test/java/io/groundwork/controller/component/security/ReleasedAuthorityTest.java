@@ -53,6 +53,17 @@ class ReleasedAuthorityTest {
   }
 
   @Test
+  void aGenerationKeepsItsAuthorityAndKeys() throws IOException {
+    CertificateAuthority root = authorities.current();
+    HostCertificate issued =
+        new AuthorityChain(List.of(new KeyGeneration(7, 2).authority(root), root))
+            .issue(host(2), NOW);
+
+    assertThat(issued.key() + issued.certificate())
+        .isEqualTo(Files.readString(ReleasedSamples.ofSecondRelease("host-of-generation.pem")));
+  }
+
+  @Test
   void zooKeeperKeepsItsAuthorityAndKeys() throws IOException {
     Authorities derived = authorities.derive("ZooKeeper");
 

@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.ClusterKeys.Reason;
+import io.groundwork.controller.fixture.ReleasedSamples;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
@@ -216,16 +217,9 @@ class RetiredHostKeysTest {
   }
 
   @Test
-  void recordsOnTheHostsKeepTheirFormat() {
-    String text =
-        """
-        # Written by Groundwork: keys up to this generation must no longer be accepted.
-        format=1
-        generation=7
-        removed=node4
-        removed=node5
-        """;
-    String line = "Environment=GROUNDWORK_KEYS=7.2,6.1 GROUNDWORK_RENEWAL=2";
+  void recordsOnTheHostsKeepTheirFormat() throws IOException {
+    String text = Files.readString(ReleasedSamples.ofSecondRelease("retired-keys"));
+    String line = Files.readString(ReleasedSamples.ofSecondRelease("started-keys")).strip();
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
     cluster.write(new File(RetiredKeys.PATH, text, "root", "root", "0600", false));
     cluster.hosts().facts("node1").file(StartedKeys.evidence(BROKER), line + "\n");
