@@ -67,7 +67,7 @@ final class AdoptCommand implements Callable<Integer> {
       defaultValue = ".",
       description =
           "Folder with the tarballs of the running versions and of Java 17 (default: the current"
-              + " one). What is not there is downloaded from its publisher.")
+              + " one). What is not there is downloaded from its publisher. A JDK there also runs the agent on hosts that are too old for Groundwork's own Java.")
   private Path archives = Path.of(".");
 
   @Option(
@@ -93,6 +93,6 @@ final class AdoptCommand implements Callable<Integer> {
     } catch (InvalidInputException e) {
       return execution.refuse(e);
     }
-    return execution.run(operation, logins);
+    return execution.run(operation, logins, operation.archives().agentJdks());
   }
 }

@@ -19,6 +19,7 @@ import io.groundwork.controller.report.ReportFactory;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.Terminal;
+import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.read.InventoryLoader;
@@ -43,6 +44,7 @@ final class CommandExecution {
   private final RunInfo run;
   private final Cancellation cancellation = new Cancellation();
   private @Nullable Path planFile;
+  private @Nullable OfferedJdks offeredJdks;
 
   CommandExecution(GlobalOptions options, CommandKind commandKind) {
     this.options = options;
@@ -75,7 +77,8 @@ final class CommandExecution {
   }
 
   /** Runs the operation on hosts that are in no inventory file, and returns the exit code. */
-  int run(Operation operation, Inventory hosts) {
+  int run(Operation operation, Inventory hosts, OfferedJdks jdks) {
+    offeredJdks = jdks;
     return withReport(
         report -> {
           report.mask(InventorySecrets.mask(hosts));
@@ -144,7 +147,8 @@ final class CommandExecution {
             options.only,
             options.forks);
     RunInputs runInputs =
-        RunFactory.createRunInputs(inventory, componentRegistry, report, run, tcpTimeout());
+        RunFactory.createRunInputs(
+            inventory, componentRegistry, report, run, tcpTimeout(), offeredJdks);
     SignalHandler.register(cancellation);
     return report.finish(new OperationRunner(runInputs, scope, cancellation).run(operation));
   }

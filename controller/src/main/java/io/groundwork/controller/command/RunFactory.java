@@ -19,6 +19,7 @@ import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.runtime.HostRuntimes;
+import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.controller.runtime.RuntimeCache;
 import io.groundwork.controller.runtime.RuntimeJdks;
 import io.groundwork.controller.runtime.RuntimeProvider;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the objects that a run needs. */
 final class RunFactory {
@@ -47,19 +49,21 @@ final class RunFactory {
 
   /**
    * @param tcpTimeout maximum time for a TCP connection to a host, if the inventory allows more
+   * @param offered JDKs for the agent; null if the user has written the inventory
    */
   static RunInputs createRunInputs(
       Inventory inventory,
       ComponentRegistry componentRegistry,
       Report report,
       RunInfo run,
-      Duration tcpTimeout) {
+      Duration tcpTimeout,
+      @Nullable OfferedJdks offered) {
     ReportedArchives archives = new ReportedArchives(inventory.file(), report);
     return new RunInputs(
         inventory,
         componentRegistry.components(),
         playbook(componentRegistry.components().keySet(), report),
-        connector(inventory, archives, report, tcpTimeout),
+        connector(inventory, archives, report, tcpTimeout, offered),
         archives::resolve,
         Ticker.REAL,
         report,
@@ -67,17 +71,26 @@ final class RunFactory {
   }
 
   private static Connector connector(
-      Inventory inventory, ReportedArchives archives, Report report, Duration tcpTimeout) {
+      Inventory inventory,
+      ReportedArchives archives,
+      Report report,
+      Duration tcpTimeout,
+      @Nullable OfferedJdks offered) {
     RuntimeJdks jdks =
         new RuntimeJdks(
             LocalDirectories.cache(),
-            spec -> Objects.requireNonNull(archives.resolve(List.of(spec)).get(spec.location())),
+            spec ->
+                Objects.requireNonNull(
+                    (offered == null
+                            ? archives.resolve(List.of(spec))
+                            : archives.resolveOffered(spec))
+                        .get(spec.location())),
             archives);
     RuntimeCache cache =
         new RuntimeCache(
             LocalDirectories.cache(), LocalDirectories.home().resolve("agent"), RunFactory::notice);
     RuntimeProvider runtimes =
-        new HostRuntimes(inventory, Path.of(System.getProperty("java.home")), jdks, cache);
+        new HostRuntimes(inventory, Path.of(System.getProperty("java.home")), jdks, cache, offered);
     SessionFactory sessions =
         (host, channel, runtime, bringProbe) ->
             AgentSession.open(
@@ -130,13 +143,29 @@ final class RunFactory {
      */
     synchronized Map<String, ArchiveFile> resolve(List<ArchiveSpec> specs) {
       try {
-        Map<String, ArchiveFile> found = archives.resolve(specs);
-        found.values().forEach(archive -> known.put(archive.digest(), archive));
-        return found;
+        return find(specs);
       } catch (UnusableArchivesException e) {
         e.all().stream().filter(failure -> !reported.contains(failure.what())).forEach(report::add);
         e.all().forEach(failure -> reported.add(failure.what()));
         throw new RunAbortedException("some archives cannot be used");
+      }
+    }
+
+    /** Reports no failure, because its advice would name a setting, and another JDK may fit. */
+    synchronized Map<String, ArchiveFile> resolveOffered(ArchiveSpec jdk) {
+      try {
+        return find(List.of(jdk));
+      } catch (UnusableArchivesException e) {
+        throw new OfferedJdks.UnavailableJdkException(e.all().get(0).why(), e);
+      }
+    }
+
+    private Map<String, ArchiveFile> find(List<ArchiveSpec> specs)
+        throws UnusableArchivesException {
+      try {
+        Map<String, ArchiveFile> found = archives.resolve(specs);
+        found.values().forEach(archive -> known.put(archive.digest(), archive));
+        return found;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new RunAbortedException("the run was stopped");

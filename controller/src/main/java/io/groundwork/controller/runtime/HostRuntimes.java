@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the runtime of each host from the first JDK that can run there: agent.runtime_jdk,
- * Groundwork's own, the host's jdk, and the jdk of other hosts. An archive is fetched only if no
- * earlier JDK fits, and nothing is linked before the choice is made.
+ * Groundwork's own, the host's jdk, and the jdk of other hosts; without an inventory, the offered
+ * JDKs. An archive is fetched only if no earlier JDK fits, and nothing is linked before the choice
+ * is made.
  */
 public final class HostRuntimes implements RuntimeProvider {
   private static final int OLDEST_JAVA = 17;
@@ -33,6 +34,7 @@ public final class HostRuntimes implements RuntimeProvider {
   private final Path ownJdk;
   private final RuntimeJdks jdks;
   private final RuntimeCache cache;
+  private final @Nullable OfferedJdks offered;
   private @Nullable Candidate own;
   private @Nullable AgentRuntime ownRuntime;
 
@@ -51,8 +53,15 @@ public final class HostRuntimes implements RuntimeProvider {
 
   /**
    * @param ownJdk the home of the JDK that runs the controller
+   * @param offered null if the user has written the inventory
    */
-  public HostRuntimes(Inventory inventory, Path ownJdk, RuntimeJdks jdks, RuntimeCache cache) {
+  public HostRuntimes(
+      Inventory inventory,
+      Path ownJdk,
+      RuntimeJdks jdks,
+      RuntimeCache cache,
+      @Nullable OfferedJdks offered) {
+    this.offered = offered;
     this.inventory = inventory;
     this.ownJdk = ownJdk;
     this.jdks = jdks;
@@ -79,9 +88,16 @@ public final class HostRuntimes implements RuntimeProvider {
 
   @Override
   public AgentRuntime of(Host host, Platform platform) {
-    NoRuntimeError error = new NoRuntimeError(host.name(), platform);
+    NoRuntimeError error =
+        new NoRuntimeError(host.name(), platform, offered == null ? null : offered.option());
     for (Supplier<Candidate> next : candidates(host)) {
-      Candidate jdk = next.get();
+      Candidate jdk;
+      try {
+        jdk = next.get();
+      } catch (OfferedJdks.UnavailableJdkException e) {
+        error.add("another JDK", "is not available: " + e.getMessage());
+        continue;
+      }
       Optional<Mismatch> mismatch = jdk.requirements.flatMap(needs -> needs.unmetBy(platform));
       if (jdk.requirements.isEmpty()) {
         error.add(jdk.name, "is not a JDK for Linux");
@@ -110,7 +126,24 @@ public final class HostRuntimes implements RuntimeProvider {
         .map(HostJdk::archiveSpec)
         .filter(spec -> locations.add(spec.location()))
         .forEachOrdered(spec -> all.add(() -> fromArchive(spec)));
+    if (offered != null) {
+      for (Supplier<ArchiveSpec> archive : offered.archives()) {
+        all.add(() -> fromOffer(offered, archive));
+      }
+    }
     return all;
+  }
+
+  private Candidate fromOffer(OfferedJdks offer, Supplier<ArchiveSpec> archive) {
+    Candidate jdk = fromArchive(archive.get());
+    return new Candidate(
+        jdk.name,
+        jdk.requirements,
+        jdk.feature,
+        () -> {
+          offer.markNeeded(archive);
+          return jdk.runtime.get();
+        });
   }
 
   /** Refuses a setting that cannot be right for any host. */

@@ -11,15 +11,20 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why no JDK can run the agent on a host, and which lines the inventory needs. */
+/** Explains why no JDK can run the agent on a host, and how to provide one. */
 final class NoRuntimeError {
   private final String host;
   private final Platform platform;
+  private final @Nullable String option;
   private final List<String> reasons = new ArrayList<>();
   private final Set<String> hostHas = new LinkedHashSet<>();
   private @Nullable String what;
 
-  NoRuntimeError(String host, Platform platform) {
+  /**
+   * @param option names the folder with tarballs; null if the command has an inventory
+   */
+  NoRuntimeError(String host, Platform platform, @Nullable String option) {
+    this.option = option;
     this.host = host;
     this.platform = platform;
   }
@@ -58,6 +63,13 @@ final class NoRuntimeError {
       return "Use a machine with a distribution that is based on glibc.";
     }
     boolean isKnown = platform.arch().equals(Temurin.ARCH);
+    if (option != null) {
+      return """
+          Put the .tar.gz of a JDK that runs on the node (Java 17 or later, with 'jdk' in its name) \
+          into a folder, and name the folder with %s DIR. Eclipse Temurin for %s needs only glibc 2.17: %s\
+          """
+          .formatted(option, platform.arch(), isKnown ? Temurin.URL : "https://adoptium.net");
+    }
     return """
         Set components.agent.runtime_jdk to a JDK that runs on the node. Eclipse Temurin for %s \
         (https://adoptium.net) needs only glibc 2.17. Add under components:

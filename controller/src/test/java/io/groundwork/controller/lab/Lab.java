@@ -206,6 +206,14 @@ public final class Lab implements AutoCloseable {
     return script("ssh", node, commandLine);
   }
 
+  /** Copies a file of this machine to a host. */
+  void copy(Path file, String node, String path) {
+    String lab = SOURCES.resolve("vagrant/nspawn/lab").toString();
+    String script = "\"$0\" --name \"$1\" enter \"$2\" dd status=none bs=1M of=\"$3\" <\"$4\"";
+    List<String> command = List.of("bash", "-c", script, lab, name, node, path, file.toString());
+    RunningCommand.start(Map.of(), command).await(TIMEOUT).expectExit(0);
+  }
+
   /** Runs a bash script as root on a host, without SSH, and expects it to succeed. */
   public String asRoot(String node, String bash) {
     return script("enter", node, "bash", "-euc", bash).expectExit(0).text();

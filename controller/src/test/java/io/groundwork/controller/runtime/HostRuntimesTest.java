@@ -3,6 +3,7 @@ package io.groundwork.controller.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.agent.AgentComponent;
@@ -35,6 +36,7 @@ class HostRuntimesTest {
   @TempDir private Path directory;
   private RuntimeCache cache;
   private RuntimeJdks jdks;
+  private OfferedJdks offered;
   private final Map<String, ArchiveFile> archives = new HashMap<>();
   private final List<String> fetched = new ArrayList<>();
   private final HostsYaml inventory =
@@ -137,6 +139,61 @@ class HostRuntimesTest {
     }
   }
 
+  @Test
+  void withoutAnInventoryTheFirstOfferedJdkThatFitsIsTakenAndWritten() throws IOException {
+    String fitting = tarball("jdk-17.0.1.tar.gz", "17.0.1", "x86_64;;GLIBC_2.17");
+    tarball("jdk-17.0.9.tar.gz", "17.0.9", "x86_64;;GLIBC_2.34");
+    tarball("jdk-25.tar.gz", "25", "x86_64;;GLIBC_2.17");
+    StarterArchives folder = offerFolder();
+
+    assertThat(chosen("node1", NEW)).isEqualTo("own");
+    assertThat(fetched).isEmpty();
+    assertThat(folder.java17().get(0)).contains("jdk-17.0.9");
+
+    assertThat(chosen("node2", OLD)).isEqualTo("jdk-17.0.1.tar.gz");
+    assertThat(folder.java17().get(0)).contains(fitting);
+  }
+
+  @Test
+  void aNewerJavaRunsTheAgentButIsNotWrittenForTheServices() throws IOException {
+    tarball("jdk-17.0.9.tar.gz", "17.0.9", "x86_64;;GLIBC_2.34");
+    tarball("OpenJDK25U-jdk_x64_linux_hotspot_25.0.3_9.tar.gz", "25", "x86_64;;GLIBC_2.17");
+    StarterArchives folder = offerFolder();
+
+    assertThat(chosen("node1", OLD)).startsWith("OpenJDK25U");
+    assertThat(fetched).doesNotContain(Temurin.URL);
+    assertThat(folder.java17()).contains("archive: " + Temurin.URL);
+  }
+
+  @Test
+  void withoutAnInventoryTheAdviceNamesTheOptionAndCanBeFollowed() throws IOException {
+    offerFolder();
+
+    FailureException error = refusal(OLD);
+    assertThat(error.why()).contains("needs glibc 2.34", "no route to the publisher");
+    assertThat(error.nextStep())
+        .contains("--archives DIR", Temurin.URL)
+        .doesNotContain("runtime_jdk");
+
+    String download = Temurin.URL.replaceFirst(".*/", "");
+    tarball(download, "17.0.21", "x86_64;;GLIBC_2.17");
+    offerFolder();
+    assertThat(chosen("node1", OLD)).isEqualTo(download);
+  }
+
+  private StarterArchives offerFolder() {
+    StarterArchives folder = new StarterArchives(directory);
+    offered = folder.agentJdks();
+    return folder;
+  }
+
+  private String tarball(String name, String version, String needs) throws IOException {
+    String path = Files.writeString(directory.resolve(name), name).toString();
+    archive(name, version, needs);
+    archives.put(path, archives.get(name));
+    return path;
+  }
+
   private void jdk(String host, String name) {
     inventory.set("/hosts/" + host + "/roles", "[jdk]");
     inventory.set("/hosts/" + host + "/jdk", "{archive: " + name + "}");
@@ -155,7 +212,7 @@ class HostRuntimesTest {
   }
 
   private HostRuntimes runtimes() {
-    return new HostRuntimes(inventory.load(), directory.resolve("no-jdk"), jdks, cache);
+    return new HostRuntimes(inventory.load(), directory.resolve("no-jdk"), jdks, cache, offered);
   }
 
   private Host host(String name) {
@@ -164,6 +221,9 @@ class HostRuntimesTest {
 
   private ArchiveFile fetch(ArchiveSpec spec) {
     fetched.add(spec.location());
+    if (!archives.containsKey(spec.location())) {
+      throw new OfferedJdks.UnavailableJdkException("no route to the publisher", new IOException());
+    }
     return archives.get(spec.location());
   }
 

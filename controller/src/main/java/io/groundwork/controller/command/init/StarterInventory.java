@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
+import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.bind.DidYouMean;
@@ -104,6 +105,12 @@ public final class StarterInventory {
         text.append("  ").append(component).append(":\n");
         lines.forEach(line -> text.append("    ").append(line).append('\n'));
       }
+    }
+    List<String> agentJdk = needed().contains(HostJdk.NAME) ? List.of() : archives.agentJdk();
+    if (!agentJdk.isEmpty()) {
+      text.append(
+          "  agent:\n    runtime_jdk:   # needed only where Groundwork's own Java does not run, as on CentOS 7\n");
+      agentJdk.forEach(line -> text.append("      ").append(line).append('\n'));
     }
     return text.toString();
   }

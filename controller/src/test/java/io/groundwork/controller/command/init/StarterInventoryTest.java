@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.agent.AgentComponent;
 import io.groundwork.controller.component.kubeadm.KubernetesCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.ssh.OpenSshTools;
@@ -211,5 +212,19 @@ class StarterInventoryTest {
     assertThatThrownBy(() -> text(KAFKA, "ops@a", "b"))
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("different login users");
+  }
+
+  @Test
+  void rolesWithoutJavaGetAJdkOfTheFolderForTheAgent() throws IOException {
+    List<String> roles = List.of("kubeadm");
+    Files.createFile(folder.resolve("jdk-8u402.tar.gz"));
+    assertThat(text(roles, "10.0.0.11")).doesNotContain("runtime_jdk");
+
+    Path jdk =
+        Files.createFile(folder.resolve("OpenJDK21U-jdk_x64_linux_hotspot_21.0.2_13.tar.gz"));
+    assertThat(read(roles, "10.0.0.11").hosts().values())
+        .extracting(host -> AgentComponent.runtimeJdk(host).location())
+        .containsExactly(jdk.toString());
+    assertThat(text(KAFKA, "10.0.0.11")).contains(jdk.toString()).doesNotContain("runtime_jdk");
   }
 }
