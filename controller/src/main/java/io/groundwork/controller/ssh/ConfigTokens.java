@@ -4,11 +4,17 @@ import io.groundwork.controller.ssh.OpenSshConfig.Settings;
 import io.groundwork.inventory.LocalPaths;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,17 +23,29 @@ import java.util.regex.Pattern;
  * ssh_config(5), TOKENS.
  */
 record ConfigTokens(Settings settings, Map<String, String> environment) {
+  private static final String LETTERS = "%hnprkdulLijC";
   private static final Pattern TOKEN = Pattern.compile("%(.)");
   private static final Pattern TOKEN_OR_VARIABLE = Pattern.compile("%(.)|\\$\\{(\\w+)}");
   private static final Pattern SHELL_SYNTAX = Pattern.compile("^-|[\\s'\"`$;&|<>(){}*?]");
 
-  /** Returns the files that a keyword names. */
+  /**
+   * Returns the keys or certificates that a keyword names. One whose name cannot be expanded is
+   * skipped like a missing file: the login may not need it.
+   */
   List<Path> paths(String keyword) throws IOException {
     List<Path> paths = new ArrayList<>();
     for (String value : settings.all(keyword)) {
-      paths.add(path(value));
+      if (TOKEN_OR_VARIABLE.matcher(value).results().allMatch(this::isKnown)) {
+        paths.add(path(value));
+      }
     }
     return paths;
+  }
+
+  private boolean isKnown(MatchResult found) {
+    return found.group(1) == null
+        ? environment.containsKey(found.group(2))
+        : LETTERS.contains(found.group(1));
   }
 
   Path path(String value) throws IOException {
@@ -66,8 +84,20 @@ record ConfigTokens(Settings settings, Map<String, String> environment) {
       case "u" -> System.getProperty("user.name");
       case "l" -> InetAddress.getLocalHost().getHostName();
       case "L" -> InetAddress.getLocalHost().getHostName().replaceFirst("\\..*", "");
+      case "i" -> Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString();
+      case "j" -> Objects.requireNonNullElse(settings.first("proxyjump"), "");
+      case "C" -> sha1(expand("%l%h%p%r%j", TOKEN));
       default -> throw new IOException("the token %" + letter + " is not supported");
     };
+  }
+
+  private static String sha1(String text) throws IOException {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-1");
+      return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IOException("the token %C needs SHA-1, which this Java lacks", e);
+    }
   }
 
   private String variable(String name) throws IOException {

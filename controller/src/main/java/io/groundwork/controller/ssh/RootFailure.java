@@ -85,6 +85,7 @@ final class RootFailure extends SessionException {
 
   private static boolean sudoRefused(String text) {
     return text.contains("sudo:")
+        || text.contains("sudo-rs:")
         || text.contains("sudoers")
         || text.contains("is not allowed to")
         || text.contains("may not run sudo")
@@ -93,7 +94,9 @@ final class RootFailure extends SessionException {
 
   private static RootFailure sudo(
       SshTarget sshTarget, RootAccess rootAccess, String text, String log) {
-    if (text.contains("password is required") || text.contains("no password was provided")) {
+    if (text.contains("password is required")
+        || text.contains("no password was provided")
+        || text.contains("interactive authentication is required")) {
       String why =
           rootAccess.password()
               ? "sudo did not accept the password of " + sshTarget.user()
@@ -104,7 +107,7 @@ final class RootFailure extends SessionException {
           why,
           "Set sudo.password in the inventory, or use --ask-sudo-password.");
     }
-    if (text.contains("incorrect password")) {
+    if (text.contains("incorrect password") || text.contains("incorrect authentication attempt")) {
       return wrongPassword(sshTarget);
     }
     if (text.contains("no such file") || text.contains("not found")) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.ssh.SshTarget.Credentials;
 import io.groundwork.controller.ssh.SshTarget.Proxy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -81,6 +83,31 @@ class SshTargetsTest {
 
     assertThat(target("Include " + included, "user: ops").port()).isEqualTo(2022);
     assertThat(target("Include " + included, "user: other").port()).isEqualTo(22);
+  }
+
+  @Test
+  void theUserIdAndTheHashAreFilledInAsBySsh() throws IOException {
+    Credentials credentials =
+        target("IdentityFile /run/user/%i/%C\nControlPath /run/user/%i/%C\n", "").credentials();
+
+    // ssh expands the ControlPath itself.
+    Process ssh =
+        new ProcessBuilder(
+                "ssh", "-G", "-F", directory.resolve("c").toString(), "-l", "root", "10.0.0.1")
+            .start();
+    assertThat(credentials.identityFiles()).hasSize(1);
+    assertThat(new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+        .contains("controlpath " + credentials.identityFiles().get(0));
+  }
+
+  @Test
+  void aKeyWhoseNameCannotBeExpandedIsSkipped() throws IOException {
+    Credentials credentials =
+        target("CertificateFile /a/%T\nIdentityFile ${UNSET}/key\nIdentityFile /b/key\n", "")
+            .credentials();
+
+    assertThat(credentials.certificateFiles()).isEmpty();
+    assertThat(credentials.identityFiles()).containsExactly(Path.of("/b/key"));
   }
 
   @Test
