@@ -11,7 +11,7 @@ components:
     # Without repository, packages come from the repositories that the nodes already have.
     repository:
       url: "https://pkgs.k8s.io/core:/stable:/v{minor}/{format}/"
-      key: "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/Release.key"
+      key: "https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key"
     docker_repository:                  # has containerd for dnf and yum; not used with apt
       url: "https://download.docker.com/linux/centos/$releasever/$basearch/stable"
       key: "https://download.docker.com/linux/centos/gpg"

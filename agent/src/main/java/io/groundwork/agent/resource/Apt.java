@@ -33,7 +33,7 @@ final class Apt implements PackageTool {
 
   @Override
   public void install(Node node, List<Wanted> packages, PackageRecord record) throws IOException {
-    Selection selection = select(node, packages);
+    Selection selection = select(node, packages, () -> update(node));
     List<String> argv = selection.arguments();
     List<String> names = packages.stream().map(Wanted::name).toList();
     CommandResult commandResult = runTransaction(node, argv, names, record);
@@ -44,7 +44,7 @@ final class Apt implements PackageTool {
     }
     if (!commandResult.ok() && commandResult.output().contains("404 ") && !selection.isUpdated()) {
       // The package lists may be older than the content of the mirror.
-      AptGet.run(node, AptGet.REFRESH, List.of("update"));
+      update(node);
       commandResult = runTransaction(node, argv, names, record);
     }
     AptGet.check(commandResult, "apt-get install " + Wanted.describe(packages));
@@ -53,10 +53,8 @@ final class Apt implements PackageTool {
   @Override
   public void simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
       throws IOException {
-    List<String> argv =
-        new ArrayList<>(
-            List.of("--simulate", "--allow-change-held-packages", "--allow-downgrades"));
-    argv.addAll(select(commands, packages).arguments());
+    List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
+    argv.addAll(select(commands, packages, () -> updateLists(commands)).arguments());
     AptGet.check(
         AptGet.run(commands, AptGet.QUERY, argv), "apt-get install " + Wanted.describe(packages));
   }
@@ -68,15 +66,35 @@ final class Apt implements PackageTool {
    */
   private record Selection(List<String> arguments, boolean isUpdated) {}
 
-  private static Selection select(CommandRunner node, List<Wanted> packages) throws IOException {
+  /** Updates the package lists, and returns apt's output. */
+  private interface ListUpdate {
+    String run() throws IOException;
+  }
+
+  /** A trial needs no such renewal: it downloads the keys each time. */
+  private static String update(Node node) throws IOException {
+    String output = updateLists(node);
+    return AptKeys.renew(node, output) ? updateLists(node) : output;
+  }
+
+  private static String updateLists(CommandRunner commands) throws IOException {
+    return AptGet.run(commands, AptGet.REFRESH, List.of("update")).output();
+  }
+
+  private static Selection select(CommandRunner node, List<Wanted> packages, ListUpdate lists)
+      throws IOException {
     Map<Wanted, String> candidates = candidates(node, packages);
     String update = "";
     if (candidates.size() < packages.size()) {
-      update = AptGet.run(node, AptGet.REFRESH, List.of("update")).output();
+      update = lists.run();
       candidates = candidates(node, packages);
     }
     refuseUnknown(node, packages, candidates, update);
     List<String> argv = new ArrayList<>(INSTALL);
+    if (packages.stream().anyMatch(wanted -> !wanted.version().isEmpty())) {
+      // An upgrade that was given up leaves a newer kubeadm behind.
+      argv.add(1, "--allow-downgrades");
+    }
     candidates.forEach((w, v) -> argv.add(v.isEmpty() ? w.name() : w.name() + "=" + v));
     return new Selection(argv, !update.isEmpty());
   }
@@ -179,7 +197,9 @@ final class Apt implements PackageTool {
     String output = commandResult.output();
     String failures =
         AptGet.failures(
-            repository.key().isEmpty() ? output.replaceAll("(?m)^W: GPG error.*", "") : output);
+            repository.key().isEmpty()
+                ? output.replaceAll("(?m)^W: (GPG error|OpenPGP signature).*", "")
+                : output);
     if (!commandResult.ok() || !failures.isEmpty()) {
       throw new IOException(
           repository.troubled(failures.isEmpty() ? commandResult.output() : failures));

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Runs apt-get without prompts, with a timeout for mirrors that do not answer, and waits for its
@@ -31,10 +32,17 @@ final class AptGet {
   private static final long PAUSE_MILLIS = 2000;
   private static final int SHOWN = 2000;
 
+  private static final Pattern FAILURE =
+      Pattern.compile("Failed to fetch|GPG error|OpenPGP signature verification failed");
+
+  /** Otherwise needrestart restarts services after the transaction, on all hosts at once. */
+  private static final String NO_RESTARTS = "NEEDRESTART_SUSPEND=1";
+
   private static final List<String> QUIET =
       List.of(
           "env",
           "DEBIAN_FRONTEND=noninteractive",
+          NO_RESTARTS,
           "apt-get",
           "-q",
           "-o",
@@ -69,6 +77,7 @@ final class AptGet {
         List.of(
             "env",
             "DEBIAN_FRONTEND=noninteractive",
+            NO_RESTARTS,
             "dpkg",
             "--force-confdef",
             "--force-confold",
@@ -117,12 +126,13 @@ final class AptGet {
     Set<String> failures = new LinkedHashSet<>();
     for (String line : text.split("\n", -1)) {
       boolean isMessage = line.startsWith("E: ") || line.startsWith("W: ");
-      if (isMessage && (line.contains("Failed to fetch") || line.contains("GPG error"))
-          || line.startsWith("E: The repository")) {
+      if (isMessage && FAILURE.matcher(line).find() || line.startsWith("E: The repository")) {
         failures.add(line.substring(3).strip());
       }
     }
-    return failures.isEmpty() ? "" : "; these repositories failed: " + String.join("; ", failures);
+    return failures.isEmpty()
+        ? ""
+        : "; these repositories failed: " + String.join("; ", failures) + AptKeys.advice(text);
   }
 
   /** Returns the packages that apt-get lists below a title before a transaction. */

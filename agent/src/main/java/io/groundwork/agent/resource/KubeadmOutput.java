@@ -9,7 +9,7 @@ final class KubeadmOutput {
   private static final int MOST_LINES = 12;
   private static final int LAST_STEPS = 3;
   private static final Pattern ERROR =
-      Pattern.compile("(\\[ERROR |error|couldn't |unable to |timed out).*");
+      Pattern.compile("(\\[ERROR |\\[[^]]+] FATAL|error|couldn't |unable to |timed out).*");
 
   /** Tokens and certificate keys, which kubeadm prints. */
   private static final Pattern SECRET =

@@ -30,6 +30,9 @@ public record Repository(
   /** The first line of an ASCII-armored key. */
   public static final String ARMOR = "-----BEGIN PGP PUBLIC KEY BLOCK-----";
 
+  /** Precedes the URL of the key in the file for apt. */
+  static final String KEY_COMMENT = "# The key is from ";
+
   private static final int LONGEST_KEY = 1 << 20;
 
   public Repository {
@@ -103,7 +106,7 @@ public record Repository(
     return manager.equals("apt") && isKeyUrl(key);
   }
 
-  private void downloadKey(Node node) throws IOException {
+  void downloadKey(Node node) throws IOException {
     String download = downloads() + "/download";
     ParentDirectories.make(node, download);
     // apt would continue the download of an interrupted run.
@@ -221,7 +224,7 @@ public record Repository(
         + String.join(" ", suites)
         + (components.isEmpty() ? "" : "\nComponents: " + String.join(" ", components))
         + (key.isEmpty() ? "\nTrusted: yes\n" : "\nSigned-By: " + aptKey() + "\n")
-        + (isKeyUrl(key) ? "# The key is from " + key + "\n" : "");
+        + (isKeyUrl(key) ? KEY_COMMENT + key + "\n" : "");
   }
 
   private String rpmText() {

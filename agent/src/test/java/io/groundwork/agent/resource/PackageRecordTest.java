@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PackageRecordTest {
   private static final String FILE = "/var/lib/groundwork/before/packages-kubeadm";
   private static final String APT =
-      "env DEBIAN_FRONTEND=noninteractive apt-get -q -o Acquire::http::Timeout=15"
+      "env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -o Acquire::http::Timeout=15"
           + " -o Acquire::https::Timeout=15 -o Acquire::Retries=1 install -y"
           + " --no-install-recommends -o Dpkg::Options::=--force-confdef"
           + " -o Dpkg::Options::=--force-confold ";
@@ -32,7 +32,9 @@ class PackageRecordTest {
         "run 0 apt-cache madison chrony tzdata",
         "says    chrony | 4.3-2 | file:/mirror ./ Packages\\n   tzdata | 2025b-0 | file:/m ./"
             + " Packages",
-        "run 0 " + APT + "chrony tzdata=2025b-0",
+        "run 0 "
+            + APT.replace(" install ", " install --allow-downgrades ")
+            + "chrony tzdata=2025b-0",
         "says Reading package lists...\\nThe following additional packages will be"
             + " installed:\\n  libedit2\\nThe following packages will be REMOVED:\\n "
             + " systemd-timesyncd*\\nThe following NEW packages will be installed:\\n  chrony"

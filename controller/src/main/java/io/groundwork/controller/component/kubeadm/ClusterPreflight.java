@@ -42,6 +42,7 @@ final class ClusterPreflight {
         new ClusterUpgrade(planContext, cluster.get()).pendingServerVersion();
     for (KubeNode node : cluster.get().members(planContext)) {
       new UpgradePreflight(node, findings).check(raisedTo);
+      EtcdUpgradeCheck.check(new NodeVersion(node), findings);
     }
     for (KubeNode node : nodes) {
       if (node.isMember()) {

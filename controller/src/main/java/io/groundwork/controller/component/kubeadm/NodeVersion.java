@@ -29,7 +29,8 @@ record NodeVersion(KubeNode node) {
 
   static Stream<String> evidence() {
     return Stream.concat(
-        Stream.of(PACKAGED_KUBELET, LINKED_KUBELET, UpgradeRecord.PATH), IMAGES.stream());
+        Stream.of(PACKAGED_KUBELET, LINKED_KUBELET, UpgradeRecord.PATH, EtcdUpgradeCheck.IMAGE),
+        IMAGES.stream());
   }
 
   Version wanted() {

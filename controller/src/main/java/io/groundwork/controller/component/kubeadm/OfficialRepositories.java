@@ -5,9 +5,12 @@ public final class OfficialRepositories {
   public static final String KUBERNETES_URL =
       "https://pkgs.k8s.io/core:/stable:/v{minor}/{format}/";
 
-  /** The same key signs both formats. */
+  /**
+   * The same key signs all versions and both formats. The copies in the directories of old versions
+   * are not renewed when they expire.
+   */
   public static final String KUBERNETES_KEY =
-      "https://pkgs.k8s.io/core:/stable:/v{minor}/deb/Release.key";
+      "https://pkgs.k8s.io/core:/stable:/v" + KubernetesMinorVersion.NEWEST + "/deb/Release.key";
 
   public static final String DOCKER_URL =
       "https://download.docker.com/linux/centos/$releasever/$basearch/stable";

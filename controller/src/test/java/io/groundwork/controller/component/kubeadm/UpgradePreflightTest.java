@@ -128,4 +128,22 @@ class UpgradePreflightTest {
             .map(Gate::name)
             .toList();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.34.3, 3.5.21-0, 1",
+    "1.34.3, 3.5.9-0, 1",
+    "1.34.3, 3.5.26-0, 0",
+    "1.34.3, 3.6.5-0, 0",
+    "1.33.10, 3.5.21-0, 0"
+  })
+  void anOldEtcdIsNamedBeforeItsNextMinorVersion(String wanted, String etcd, int warnings) {
+    PlanContextBuilder cluster = KubernetesMembers.of("1.33.4", wanted);
+    cluster.facts("cp1").file(EtcdUpgradeCheck.IMAGE, "    image: registry.k8s.io/etcd:" + etcd);
+
+    assertThat(cluster.preflight("kubeadm"))
+        .filteredOn(found -> found.check().equals("etcd-version"))
+        .allMatch(found -> found.level() == Event.Level.WARNING && found.why().contains("3.5.26"))
+        .hasSize(warnings);
+  }
 }
