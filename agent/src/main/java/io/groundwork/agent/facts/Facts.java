@@ -52,6 +52,9 @@ public record Facts(
    */
   public static final String INODES = "inodes";
 
+  /** Among the requested paths, requests the locales of services, as the entries of a file. */
+  public static final String SERVICE_LOCALES = "service locales";
+
   /** Creates the facts of a node without members from another installation. */
   public Facts(
       String hostname,

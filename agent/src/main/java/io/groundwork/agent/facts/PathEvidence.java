@@ -49,6 +49,10 @@ final class PathEvidence {
         }
         continue;
       }
+      if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
+        facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
+        continue;
+      }
       if (requestedPath.endsWith(Facts.FileFact.VERSION)) {
         version(requestedPath, facts);
         continue;

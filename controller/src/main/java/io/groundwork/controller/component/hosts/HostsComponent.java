@@ -58,7 +58,10 @@ public final class HostsComponent implements Component {
   public HostRequirements requirements(Inventory inventory, Host host) {
     List<String> lines = inventory.once(WITHOUT_IP).isEmpty() ? List.of() : List.of(LINES);
     HostRequirements requirements =
-        new HostRequirements().evidence(lines).evidence(RemovedRoles.evidence());
+        new HostRequirements()
+            .evidence(lines)
+            .evidence(RemovedRoles.evidence())
+            .evidence(List.of(Needrestart.DIRECTORY));
     return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
   }
 
@@ -89,7 +92,10 @@ public final class HostsComponent implements Component {
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().get(host.name());
       if (facts != null) {
-        work.put(host.name(), List.of(new HostsFile(names(planContext, host, sorted, withoutIp))));
+        List<Resource> resources = new ArrayList<>();
+        resources.add(new HostsFile(names(planContext, host, sorted, withoutIp)));
+        Needrestart.exemptions(host, facts).ifPresent(resources::add);
+        work.put(host.name(), resources);
       }
     }
     return List.of(new Phase(NAME, "Names", false, work, null, List.of()));

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -105,7 +106,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .waivers(List.of(PathFileSystem.DATA_PLACE, UnencryptedClients.NAME))
             .ports(ListenerValidation.ports(inventory, host))
             .evidence(ProgramDirectory.evidence(Broker.NAME))
-            .evidence(List.of(UnitDropIns.place(Broker.UNIT)))
+            .evidence(List.of(UnitDropIns.place(Broker.UNIT), Facts.SERVICE_LOCALES))
             .evidence(settings.logDirs())
             .evidence(BrokerId.paths(host))
             .evidence(LogDirectoryChange.evidence(settings))

@@ -94,7 +94,7 @@ public final class KafkaControllerComponent implements ClusteredComponent {
             .waivers(List.of(PathFileSystem.DATA_PLACE))
             .ports(List.of(RequiredPort.tcp("the controller's port", settings.port()).from(peers)))
             .evidence(ProgramDirectory.evidence(Broker.NAME))
-            .evidence(List.of(UnitDropIns.place(Controllers.UNIT)))
+            .evidence(List.of(UnitDropIns.place(Controllers.UNIT), Facts.SERVICE_LOCALES))
             .evidence(data)
             .evidence(StorageFormat.evidence(host))
             .evidence(List.of(ServiceUnit.enabledLink(Controllers.UNIT)))

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
@@ -8,6 +9,7 @@ import io.groundwork.controller.component.ReleaseVersionCheck;
 import io.groundwork.controller.component.TarballService;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.inventory.Host;
+import java.util.Optional;
 
 /**
  * The tarball that a member runs from: ZooKeeper's own, or, for an adopted ensemble, Kafka's, which
@@ -35,6 +37,25 @@ record MemberTarball(Host host, ArchiveFile archive, String directory) {
   String classPath() {
     return TarballService.home(directory, settings().version())
         + (isKafkas() ? "/libs/*" : "/lib/*");
+  }
+
+  /**
+   * Returns the file that shows zkServer.sh the configuration; empty if the tarball lacks the
+   * script. The scripts put ZOOCFGDIR on their class path, so they need a logging configuration of
+   * their own: with the server's, they would write to its log file and rotate it.
+   */
+  Optional<File> loginVariables() {
+    String text =
+        """
+        # Written by Groundwork; its next run undoes what is changed here.
+        export ZOOCFGDIR="${ZOOCFGDIR:-/etc/zookeeper}" ZOO_LOG_DIR="${ZOO_LOG_DIR:-/var/log/zookeeper}"
+        export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:--Dlogback.configurationFile=%1$s/logback.xml -Dlog4j.configuration=file:%1$s/log4j.properties}"
+        """
+            .formatted("/opt/" + directory + "/current/conf");
+    String path = "/etc/profile.d/zz-groundwork-zookeeper-variables.sh";
+    return isKafkas()
+        ? Optional.empty()
+        : Optional.of(new File(path, text, "root", "root", "0644", false));
   }
 
   /** Checks for logback, which ZooKeeper has from 3.8 on. Kafka replaces it by log4j. */

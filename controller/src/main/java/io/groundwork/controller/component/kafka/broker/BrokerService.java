@@ -141,7 +141,9 @@ public record BrokerService(
                 settings.heap(),
                 options,
                 agent,
-                broker.keptFiles().rewrite(settings.jvmOptions()),
+                process.withLanguage(
+                    planContext.facts(broker.host()),
+                    broker.keptFiles().rewrite(settings.jvmOptions())),
                 Plugins.classPath(planContext, broker.host()),
                 PROPERTIES))
         .sandbox(

@@ -172,7 +172,8 @@ public final class ControllerPhases {
                 settings.heap(),
                 List.of(),
                 agent,
-                kept.rewrite(settings.jvmOptions()),
+                process.withLanguage(
+                    planContext.facts(controller.host()), kept.rewrite(settings.jvmOptions())),
                 classPath,
                 PROPERTIES))
         .sandbox(

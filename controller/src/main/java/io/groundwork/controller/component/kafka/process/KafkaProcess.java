@@ -126,6 +126,14 @@ public record KafkaProcess(String service, Version version, String tmp) {
         : List.of();
   }
 
+  /** Returns the user's JVM options, after those that the host's locale makes necessary. */
+  public List<String> withLanguage(Facts facts, List<String> jvmOptions) {
+    List<String> options =
+        new ArrayList<>(JavaLanguage.options(facts, service + ".service", jvmOptions));
+    options.addAll(jvmOptions);
+    return options;
+  }
+
   /**
    * Returns the arguments of java.
    *

@@ -1,0 +1,40 @@
+package io.groundwork.controller.component.kafka.process;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.ServiceStartRecord;
+import java.util.List;
+
+/**
+ * Shields Kafka from the host's locale. In Turkish and Azerbaijani, the capital of i is not I, so
+ * Kafka does not recognize its own settings and fails to start.
+ *
+ * <p>Other languages stay. The option would restart their clusters without need. And where a
+ * language has digits of its own, Kafka has named its segment files with them.
+ */
+final class JavaLanguage {
+  private static final String PROPERTY = "user.language";
+  private static final String ENGLISH = "en";
+
+  private JavaLanguage() {}
+
+  /**
+   * Returns the JVM options that a unit needs. One that was started with them keeps them, so that a
+   * change of the locale restarts nothing.
+   *
+   * @param jvmOptions the user's, which may choose a language themselves
+   */
+  static List<String> options(Facts facts, String unit, List<String> jvmOptions) {
+    if (jvmOptions.stream().anyMatch(option -> option.startsWith("-D" + PROPERTY + "="))) {
+      return List.of();
+    }
+    Facts.FileFact locales = facts.files().get(Facts.SERVICE_LOCALES);
+    boolean isAffected =
+        locales != null
+            && locales.entries().stream()
+                .anyMatch(name -> name.matches("(tr|az|turkish)([_.@].*)?"));
+    ServiceStartRecord started = ServiceStartRecord.of(facts, unit);
+    return isAffected || (started != null && ENGLISH.equals(started.property(PROPERTY)))
+        ? List.of("-D" + PROPERTY + "=" + ENGLISH)
+        : List.of();
+  }
+}
