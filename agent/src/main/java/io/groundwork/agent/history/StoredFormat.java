@@ -27,7 +27,11 @@ public record StoredFormat(long number) {
     if (!Files.exists(file)) {
       return new StoredFormat(1);
     }
-    String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).strip();
+    return parse(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).strip());
+  }
+
+  /** Reads the number of a format. */
+  public static StoredFormat parse(String text) {
     return new StoredFormat(text.matches("[0-9]{1,9}") ? Long.parseLong(text) : UNKNOWN);
   }
 

@@ -1,14 +1,15 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.GatherConditions;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.preflight.NodeConditions;
+import io.groundwork.controller.engine.review.ComponentChecks;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,14 +42,13 @@ public final class CheckCommand extends HostCommand {
   public void run(RunContext context) {
     Preflight preflight = new Preflight(context);
     PlanContext reachable = preflight.prepareReadOnlyPlanContext(Access.READ);
-    boolean fit = preflight.checkFacts(reachable);
+    ComponentChecks checks = new ComponentChecks(context);
+    boolean fit = checks.reportMachines(reachable);
     preflight.describeVulnerabilities(reachable);
-    GatherConditions nodePreflight = new GatherConditions(context, diskSpeed);
     Checked checked =
         preflight.observeReadOnly(
-            reachable, hosts -> new Checked(hosts, nodePreflight.gatherConditions(hosts)));
-    fit &= preflight.checkConditions(checked.hosts(), checked.conditions());
-    fit &= new LiveCheckRunner(context).checkSources(checked.hosts());
+            reachable, hosts -> new Checked(hosts, checks.conditions(hosts, diskSpeed)));
+    fit &= context.report(checked.findings());
     if (fit) {
       new LiveCheckRunner(context)
           .reportKernelSettings(PhaseList.of(context, checked.hosts()), checked.hosts());
@@ -56,5 +56,5 @@ public final class CheckCommand extends HostCommand {
     }
   }
 
-  private record Checked(PlanContext hosts, NodeConditions conditions) {}
+  private record Checked(PlanContext hosts, List<Finding> findings) {}
 }

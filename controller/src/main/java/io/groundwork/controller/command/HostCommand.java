@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ParentCommand;
@@ -14,6 +15,11 @@ abstract class HostCommand implements Callable<Integer>, Operation {
 
   /** Returns the kind of report that the command gets. */
   abstract CommandKind kind();
+
+  /** Returns a prompt that asks only a person who reads the text at a terminal. */
+  UserConsent consentAtTerminal(boolean yes) {
+    return TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
+  }
 
   @Override
   public Integer call() {

@@ -5,30 +5,30 @@ import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
-import io.groundwork.controller.engine.GatherConditions;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.MaintenanceRunner;
 import io.groundwork.controller.engine.MigrationSteps;
-import io.groundwork.controller.engine.OmittedComponents;
 import io.groundwork.controller.engine.PendingTakeovers;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.RestartRisks;
+import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.SavedPlan;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,9 +36,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Installs and verifies the clusters: connects, gathers facts, runs the preflight checks, and
- * plans. If a host has drifted, it checks the hosts as {@link CheckCommand} does and applies the
- * plan with all gates. Otherwise it only checks the read-only gates.
+ * Installs and verifies the clusters: connects, plans, passes the review, and applies the plan with
+ * all gates. If nothing has drifted, it only checks the read-only gates.
  */
 @Command(
     name = "install",
@@ -84,6 +83,12 @@ public final class InstallCommand extends HostCommand {
               + ").")
   private long throttle = ByteRate.DEFAULT;
 
+  @Option(
+      names = "--renamed-from",
+      paramLabel = "NAME",
+      description = "The cluster was called NAME: record the inventory's name on its hosts.")
+  @Nullable String renamedFrom;
+
   private @Nullable SavedPlan savedPlan;
   private UserConsent consent;
 
@@ -117,9 +122,8 @@ public final class InstallCommand extends HostCommand {
       } catch (InvalidInputException e) {
         return new CommandExecution(options, kind()).refuse(e);
       }
-    } else if (options.output == GlobalOptions.Output.text) {
-      consent = TerminalPrompt.consentAtTerminal(yes);
     }
+    consent = consentAtTerminal(yes);
     return super.call();
   }
 
@@ -140,16 +144,17 @@ public final class InstallCommand extends HostCommand {
   @Override
   public void run(RunContext context) {
     Preflight preflight = new Preflight(context);
-    PlanContext suitable = preflight.prepareInstall();
+    PlanContext suitable = preflight.prepareWithAbsentMembers(Access.CHANGE);
     if (savedPlan != null) {
       suitable = savedPlan.withSavedRandomValues(suitable);
     }
     preflight.reportVulnerabilities(suitable);
     context.cancellation().throwIfCancelled();
     KeyRetirement keys = new KeyRetirement(context);
-    CheckedPlan checked =
+    ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL, renamedFrom);
+    InstallChange checked =
         preflight.observe(
-            suitable, hosts -> preflightAndPlan(context, preflight, keys.begin(hosts)));
+            suitable, hosts -> review.require(hosts, fit -> plan(context, keys.begin(fit))));
     ClusterPlan plan = checked.plan();
     InstallMoves moves = checked.moves();
     LibrdkafkaWarning.report(context, plan);
@@ -157,7 +162,7 @@ public final class InstallCommand extends HostCommand {
     GateRunner gateRunner = context.gateRunner(plan.phaseList());
     LiveCheckRunner liveChecks = new LiveCheckRunner(context);
     if (plan.hasDrift()) {
-      announce(context, checked, new MigrationSteps(context, planContext));
+      review.confirm(consent, announce(context, checked, new MigrationSteps(context, planContext)));
       plan = moves.beforeRestarts(plan);
       planContext = plan.planContext();
       MigrationSteps migrationSteps = new MigrationSteps(context, planContext);
@@ -179,6 +184,7 @@ public final class InstallCommand extends HostCommand {
       moves.apply(plan, gateRunner);
       liveChecks.checkAfterChange(plan);
     } else {
+      review.confirm(consent);
       moves.finishInterrupted();
       plan.report(context, false);
       plan.markUnchanged(context);
@@ -196,8 +202,9 @@ public final class InstallCommand extends HostCommand {
     endpoints(context, planContext);
   }
 
-  /** Reports what will change, and asks for consent if members of a running cluster restart. */
-  private void announce(RunContext context, CheckedPlan checked, MigrationSteps migrationSteps) {
+  /** Reports what will change, and returns the sentences that need consent. */
+  private List<String> announce(
+      RunContext context, InstallChange checked, MigrationSteps migrationSteps) {
     ClusterPlan plan = checked.plan();
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
     Event.PlannedChanges changes =
@@ -207,71 +214,26 @@ public final class InstallCommand extends HostCommand {
     PendingTakeovers.announce(context, plan);
     boolean isInterrupting = changes.components().stream().anyMatch(ComponentChange::oneAtATime);
     MaintenanceRunner maintenance = checked.maintenance();
-    if (savedPlan == null
-        && (isInterrupting || migrationSteps.areRequired() || maintenance.isRequired())) {
-      UserConsent.ask(
-          context,
-          consent,
+    List<String> question = new ArrayList<>();
+    if (isInterrupting || migrationSteps.areRequired() || maintenance.isRequired()) {
+      question.add(
           "Members of a running cluster will restart."
               + migrationSteps.consequences()
               + maintenance.consequences());
-    } else if (savedPlan == null && checked.moves().changesReplicas()) {
-      UserConsent.ask(context, consent, "Topics will get another number of replicas.");
     }
-    context.cancellation().throwIfCancelled();
+    if (checked.moves().changesReplicas()) {
+      question.add("Topics will get another number of replicas.");
+    }
+    return savedPlan == null ? question : List.of();
   }
 
-  /**
-   * Plans the changes, on hosts that passed the preflight checks.
-   *
-   * @throws RunAbortedException if a host failed them, or if a saved plan no longer applies; the
-   *     reasons have been reported
-   */
-  private CheckedPlan preflightAndPlan(
-      RunContext context, Preflight preflight, PlanContext planContext) {
-    if (!new LiveCheckRunner(context).checkEdits(planContext)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
-    MaintenanceRunner maintenance = new MaintenanceRunner(context, planContext);
-    maintenance.requireAllHosts();
-    PhaseList phases = new LiveCheckRunner(context).installPhases(planContext);
-    ClusterPlan plan = new Planner(context).plan(maintenance.addPreview(phases), planContext);
+  /** Plans the changes, and refuses them if they are not those of the saved plan. */
+  private InstallChange plan(RunContext context, PlanContext hosts) {
+    InstallChange change = InstallChange.of(context, hosts, throttle);
     if (savedPlan != null) {
-      savedPlan.requireSame(context, plan);
+      savedPlan.requireSame(context, change.plan());
     }
-    if (!PendingTakeovers.check(context, plan)) {
-      throw new RunAbortedException("a member cannot be taken over");
-    }
-    InstallMoves moves = new InstallMoves(context, plan, throttle);
-    if (!moves.report()) {
-      throw new RunAbortedException("replicas cannot be moved");
-    }
-    if (plan.hasDrift()) {
-      RestartRisks.requireData(context, moves.membersWithoutData(plan));
-      new LiveCheckRunner(context).requireChanges(plan);
-      new OmittedComponents(context, plan).requireInstalled();
-      new LiveCheckRunner(context).requireStart(plan);
-      inspect(context, preflight, planContext);
-      RestartRisks.requireAccepted(context, plan, moves.availabilityRisks(plan));
-      context.cancellation().throwIfCancelled();
-    }
-    return new CheckedPlan(plan, moves, maintenance);
-  }
-
-  /**
-   * A plan that has passed all checks, with the moves of replicas and the maintenance that it
-   * needs.
-   */
-  private record CheckedPlan(ClusterPlan plan, InstallMoves moves, MaintenanceRunner maintenance) {}
-
-  /** Runs the slower preflight checks. They run only if something is about to change. */
-  private static void inspect(RunContext context, Preflight preflight, PlanContext planContext) {
-    if (!preflight.checkConditions(
-            planContext, new GatherConditions(context, false).gatherConditions(planContext))
-        || !new LiveCheckRunner(context).checkSources(planContext)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
-    context.cancellation().throwIfCancelled();
+    return change;
   }
 
   /** Reports the addresses of the selected components; others may not be installed yet. */

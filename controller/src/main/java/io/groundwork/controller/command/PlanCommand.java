@@ -1,34 +1,27 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.MaintenanceRunner;
 import io.groundwork.controller.engine.MigrationSteps;
-import io.groundwork.controller.engine.OmittedComponents;
-import io.groundwork.controller.engine.PendingTakeovers;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.PlanFile;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,12 +77,11 @@ public final class PlanCommand extends HostCommand {
     }
     Preflight preflight = new Preflight(context);
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.READ);
-    if (!preflight.checkFacts(all) || !new LiveCheckRunner(context).checkEdits(all)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
+
     preflight.reportVulnerabilities(all);
-    MeasuredPlan measured = preflight.observeReadOnly(all, hosts -> look(context, hosts));
-    ClusterPlan plan = measured.plan();
+    ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL);
+    MeasuredPlan measured = preflight.observeReadOnly(all, hosts -> look(context, review, hosts));
+    ClusterPlan plan = measured.change().plan();
     plan.report(context, true);
     plan.markUnchanged(context);
     new MigrationSteps(context, plan.planContext()).report();
@@ -107,20 +99,11 @@ public final class PlanCommand extends HostCommand {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());
       events.add(new Event.PlanSaved(out.toString(), options.limit, options.only, random));
     }
-    boolean unusedTakeovers = PendingTakeovers.check(context, plan);
-    LiveCheckRunner liveChecks = new LiveCheckRunner(context);
-    boolean unusedChanges = liveChecks.checkChanges(plan);
-    boolean unusedStart = liveChecks.checkStart(plan);
-    liveChecks.reportOverrides(plan);
-    InstallMoves moves = new InstallMoves(context, plan, ByteRate.DEFAULT);
-    boolean unusedMoves = moves.report();
+    new LiveCheckRunner(context).reportOverrides(plan);
     if (out == null) {
       // A saved plan holds only what install compares again: resources.
-      moves.reportInterrupted();
+      measured.change().moves().reportInterrupted();
     }
-    List<Finding> exposures = new ArrayList<>(moves.membersWithoutData(plan));
-    exposures.addAll(moves.availabilityRisks(plan));
-    boolean unused = RestartRisks.report(context, exposures);
   }
 
   /**
@@ -129,16 +112,15 @@ public final class PlanCommand extends HostCommand {
    * @param bytesPerSecondByHost the upload speed in bytes per second, for each host that will
    *     receive an archive
    */
-  private record MeasuredPlan(ClusterPlan plan, Map<String, Long> bytesPerSecondByHost) {}
+  private record MeasuredPlan(InstallChange change, Map<String, Long> bytesPerSecondByHost) {}
 
-  private static MeasuredPlan look(RunContext context, PlanContext planContext) {
-    PlanContext withKeys = new KeyRetirement(context).begin(planContext);
-    PhaseList phases = new LiveCheckRunner(context).installPhases(withKeys);
-    ClusterPlan plan =
-        new Planner(context)
-            .plan(new MaintenanceRunner(context, withKeys).addPreview(phases), withKeys);
-    new OmittedComponents(context, plan).requireInstalled();
-    return new MeasuredPlan(plan, measureUploadSpeed(context, plan));
+  private static MeasuredPlan look(RunContext context, ChangeReview review, PlanContext hosts) {
+    InstallChange change =
+        review.show(
+            hosts,
+            fit ->
+                InstallChange.of(context, new KeyRetirement(context).begin(fit), ByteRate.DEFAULT));
+    return new MeasuredPlan(change, measureUploadSpeed(context, change.plan()));
   }
 
   /**

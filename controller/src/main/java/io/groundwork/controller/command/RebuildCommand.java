@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.ssh.SshHostKeys;
 import java.util.Set;
@@ -60,15 +61,32 @@ final class RebuildCommand implements Callable<Integer> {
               + " has the data; rebuild then names the topics.")
   private Set<String> lose = Set.of();
 
+  @Option(
+      names = "--dry-run",
+      description = "Show the plan and change nothing. Exit code 2 if something would change.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--yes",
+      description =
+          "Do not ask if the host gets edits that the others do not have yet. Scripts without a terminal are not asked.")
+  private boolean yes;
+
   @Override
   public Integer call() {
-    CommandExecution commandExecution = new CommandExecution(options, CommandKind.INSTALL);
+    CommandExecution commandExecution =
+        new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
     if (!options.limit.isEmpty() || !options.only.isEmpty()) {
       return commandExecution.refuse(
           "--limit and --only are not supported by rebuild",
           "Remove these options. rebuild changes only the host that --host names, with all of"
               + " its components.");
     }
-    return commandExecution.run(new RebuildOperation(host, fingerprint, lose, new SshHostKeys()));
+    UserConsent consent =
+        TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
+    return commandExecution.run(
+        new RebuildOperation(
+            new RebuildOperation.RebuildOptions(host, fingerprint, lose, dryRun, consent),
+            new SshHostKeys()));
   }
 }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.remove.DataDeletionConsent;
-import io.groundwork.controller.command.remove.RemoveDeadHostOperation;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.remove.RemoveTopicOperation;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
@@ -128,7 +127,7 @@ final class RemoveCommand implements Callable<Integer> {
     }
     return commandExecution.run(
         gone
-            ? new RemoveDeadHostOperation(removeOptions, new SshReachability())
+            ? RemoveOperation.ofDeadHost(removeOptions, new SshReachability())
             : new RemoveOperation(removeOptions));
   }
 

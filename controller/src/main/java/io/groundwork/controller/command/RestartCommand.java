@@ -4,21 +4,22 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
-import io.groundwork.controller.command.reboot.ClocksAfterReboot;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.ServicePhases;
+import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.session.SessionException;
 import java.util.Map;
@@ -52,6 +53,11 @@ public final class RestartCommand extends HostCommand {
       description = "Show which members would restart, and in which order. Changes nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--yes",
+      description = "Do not ask if the hosts know the cluster under another name.")
+  private boolean yes;
+
   @Override
   CommandKind kind() {
     return dryRun ? CommandKind.PLAN_OVERVIEW : CommandKind.RESTART;
@@ -63,19 +69,18 @@ public final class RestartCommand extends HostCommand {
   public void run(RunContext context) {
     PodNote.add(context);
     Preflight preflight = new Preflight(context);
-    Plans plans =
+    ChangeReview review = new ChangeReview(context, ChangingCommand.RESTART);
+    IntendedChange change =
         preflight.observe(
-            preflight.prepareCheckedPlanContext(dryRun ? Access.READ : Access.CHANGE),
-            hosts -> plans(context, hosts));
-    ClusterPlan plan = plans.restart();
-    RestartRisks.requireData(context, plan);
-    RestartRisks.requireAccepted(context, plan);
+            preflight.prepareWithAbsentMembers(dryRun ? Access.READ : Access.CHANGE),
+            hosts -> review.require(hosts, fit -> plan(context, fit)));
+    ClusterPlan plan = change.plan();
     if (dryRun) {
       show(context, plan);
       return;
     }
-    ClocksAfterReboot.require(context, plan);
-    new PhaseScheduler(context, context.gateRunner(plans.install().phaseList())).apply(plan);
+    review.confirm(consentAtTerminal(yes));
+    new StageRunner(context, context.gateRunner(change.inventoryPlan().phaseList())).finish(plan);
     new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, plan.planContext());
   }
@@ -92,18 +97,13 @@ public final class RestartCommand extends HostCommand {
     }
   }
 
-  /** Holds the full install plan and the restart plan. */
-  private record Plans(ClusterPlan install, ClusterPlan restart) {}
-
-  private static Plans plans(RunContext context, PlanContext planContext) {
+  private static IntendedChange plan(RunContext context, PlanContext planContext) {
     Planner planner = new Planner(context);
     ClusterPlan whole = planner.plan(planContext);
-    RestartRisks.requireData(context, whole);
-    ServicePhases.requireUnchangedFiles(context, whole);
-    new LiveCheckRunner(context).requireStart(whole);
+
     PhaseList renewed =
         ServicePhases.of(whole.phaseList(), (host, service) -> renewed(context, host, service));
-    return new Plans(whole, planner.plan(renewed, planContext));
+    return new IntendedChange.OfServices(planner.plan(renewed, planContext), whole);
   }
 
   /**

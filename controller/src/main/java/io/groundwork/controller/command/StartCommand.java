@@ -1,21 +1,22 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.reboot.ClocksAfterReboot;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.ServicePhases;
+import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Starts the stopped services of the clusters in dependency order, with the same gates in between
@@ -35,6 +36,11 @@ import picocli.CommandLine.Command;
       "  groundwork start -i hosts.yaml --only zookeeper"
     })
 public final class StartCommand extends HostCommand {
+  @Option(
+      names = "--yes",
+      description = "Do not ask if the hosts know the cluster under another name.")
+  private boolean yes;
+
   @Override
   CommandKind kind() {
     return CommandKind.START;
@@ -44,19 +50,18 @@ public final class StartCommand extends HostCommand {
   public void run(RunContext context) {
     PodNote.add(context);
     Preflight preflight = new Preflight(context);
-    Planner planner = new Planner(context);
-    ClusterPlan whole =
-        preflight.observe(preflight.prepareCheckedPlanContext(Access.CHANGE), planner::plan);
-    PlanContext planContext = whole.planContext();
-    PhaseList phaseList = whole.phaseList();
-    RestartRisks.requireData(context, whole);
-    ServicePhases.requireUnchangedFiles(context, whole);
-    ClusterPlan plan = planner.plan(ServicePhases.of(phaseList), planContext);
-    ClocksAfterReboot.require(context, plan);
+    ChangeReview review = new ChangeReview(context, ChangingCommand.START);
+    IntendedChange change =
+        preflight.observe(
+            preflight.prepareWithAbsentMembers(Access.CHANGE),
+            hosts -> review.require(hosts, fit -> plan(context, fit)));
+    review.confirm(consentAtTerminal(yes));
+    ClusterPlan plan = change.plan();
+    PlanContext planContext = plan.planContext();
     plan.report(context, false);
-    GateRunner gateRunner = context.gateRunner(phaseList);
+    GateRunner gateRunner = context.gateRunner(change.inventoryPlan().phaseList());
     if (plan.hasDrift()) {
-      new PhaseScheduler(context, gateRunner).apply(plan);
+      new StageRunner(context, gateRunner).finish(plan);
     } else {
       plan.markUnchanged(context);
       new LiveVerification(gateRunner)
@@ -64,5 +69,12 @@ public final class StartCommand extends HostCommand {
     }
     new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, planContext);
+  }
+
+  private static IntendedChange plan(RunContext context, PlanContext hosts) {
+    Planner planner = new Planner(context);
+    ClusterPlan whole = planner.plan(hosts);
+    return new IntendedChange.OfServices(
+        planner.plan(ServicePhases.of(whole.phaseList()), hosts), whole);
   }
 }

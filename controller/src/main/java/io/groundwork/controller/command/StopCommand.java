@@ -20,6 +20,9 @@ import io.groundwork.controller.engine.ResourceApplier;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.ServicePhases;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
@@ -65,6 +68,11 @@ public final class StopCommand extends HostCommand {
       description = "Show what would stop, and in which order. Changes nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--yes",
+      description = "Do not ask if the hosts know the cluster under another name.")
+  private boolean yes;
+
   @Override
   CommandKind kind() {
     return dryRun ? CommandKind.PLAN_OVERVIEW : CommandKind.STOP;
@@ -85,7 +93,9 @@ public final class StopCommand extends HostCommand {
     PodNote.add(context);
     PlanContext planContext =
         new Preflight(context).preparePlanContext(dryRun ? Access.VERIFY : Access.CHANGE);
-    List<ComponentToStop> parts = parts(context, planContext);
+    ChangeReview review = new ChangeReview(context, ChangingCommand.STOP);
+    ClusterPlan plan = review.require(planContext, hosts -> plan(context, hosts)).plan();
+    List<ComponentToStop> parts = parts(context, plan);
     for (ComponentToStop componentToStop : parts) {
       requireNotNeeded(context, componentToStop, parts);
     }
@@ -99,6 +109,9 @@ public final class StopCommand extends HostCommand {
                     .stopGates(planContext, componentToStop.stopping()));
       }
     }
+    if (!dryRun) {
+      review.confirm(consentAtTerminal(yes));
+    }
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
     for (ComponentToStop componentToStop : parts) {
       stop(context, componentToStop, planContext, gateRunner);
@@ -108,8 +121,8 @@ public final class StopCommand extends HostCommand {
     }
   }
 
-  /** Returns the components in the order of stopping, which is the playbook's order reversed. */
-  private static List<ComponentToStop> parts(RunContext context, PlanContext planContext) {
+  /** Plans the stop of all services, to find those that run. */
+  private static IntendedChange plan(RunContext context, PlanContext planContext) {
     RunInputs runInputs = context.runInputs();
     PhaseList all =
         PhaseList.of(
@@ -121,8 +134,13 @@ public final class StopCommand extends HostCommand {
     PhaseList resting =
         ServicePhases.of(all, (host, service) -> new ServiceStopped(service.unit()));
     ClusterPlan plan = new Planner(context).plan(resting, planContext);
+    return () -> plan;
+  }
+
+  /** Returns the components in the order of stopping, which is the playbook's order reversed. */
+  private static List<ComponentToStop> parts(RunContext context, ClusterPlan plan) {
     List<ComponentToStop> parts = new ArrayList<>();
-    for (Phase phase : resting.phases()) {
+    for (Phase phase : plan.phaseList().phases()) {
       Set<String> running = running(plan, phase);
       Set<String> going = new TreeSet<>(running);
       going.retainAll(

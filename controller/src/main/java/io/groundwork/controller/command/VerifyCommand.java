@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.MaintenanceRunner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.review.ComponentChecks;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.ArrayList;
@@ -43,15 +44,17 @@ public final class VerifyCommand extends HostCommand {
   public void run(RunContext context) {
     Preflight preflight = new Preflight(context);
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.VERIFY);
-    preflight.checkFacts(all);
-    new LiveCheckRunner(context).checkEdits(all);
+    ComponentChecks checks = new ComponentChecks(context);
+    checks.reportMachines(all);
+    context.report(checks.edits(all));
+    context.report(checks.members(all));
     preflight.reportVulnerabilities(all);
     Function<PlanContext, ClusterPlan> planner =
         hosts -> new MaintenanceRunner(context, hosts).planWithPreview();
     ClusterPlan plan = preflight.observeReadOnly(all, planner);
     LiveCheckRunner liveChecks = new LiveCheckRunner(context);
     LiveCheckRunner.PendingChecks reports = liveChecks.begin(plan.phaseList(), plan.planContext());
-    boolean unused = liveChecks.checkStart(plan);
+    checks.start(plan).forEach(liveChecks::report);
     List<DataDiskUsage.Usage> disks = DataDiskUsage.measure(context, plan.planContext());
     disks.stream()
         .filter(disk -> disk.level() != Level.PASS)

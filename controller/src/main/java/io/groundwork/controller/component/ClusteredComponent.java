@@ -115,6 +115,11 @@ public interface ClusteredComponent extends Component {
     return null;
   }
 
+  /** Returns the id of the member on a host, from the inventory or its disk; null if unknown. */
+  default @Nullable Integer memberId(PlanContext planContext, Host host) {
+    return null;
+  }
+
   /** Returns the component's cluster; null if its hosts do not depend on one another. */
   static @Nullable String clusterOf(@Nullable Component component, Inventory inventory) {
     return component instanceof ClusteredComponent clustered ? clustered.cluster(inventory) : null;

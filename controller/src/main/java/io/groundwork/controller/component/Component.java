@@ -1,6 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -96,7 +97,7 @@ public interface Component {
    * @param host has the component
    * @param deletesData whether the user wants data to be deleted, too
    */
-  default @Nullable String revertBlockedBy(
+  default @Nullable Refusal revertBlockedBy(
       PlanContext planContext, Host host, boolean deletesData) {
     return null;
   }

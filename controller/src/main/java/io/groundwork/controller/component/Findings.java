@@ -8,6 +8,7 @@ import java.util.function.BiPredicate;
 /** Collects the results of preflight checks on all hosts. */
 public final class Findings {
   private final List<Finding> all = new ArrayList<>();
+  private final List<String> losses = new ArrayList<>();
   private final BiPredicate<String, String> fixedByInstall;
 
   /** Creates findings of which install fixes none. */
@@ -28,6 +29,19 @@ public final class Findings {
 
   public void add(Finding finding) {
     all.add(finding);
+  }
+
+  /**
+   * Adds a sentence to the question before the change: a loss that only a warning names.
+   *
+   * @param sentence with its full stop
+   */
+  public void addLoss(String sentence) {
+    losses.add(sentence);
+  }
+
+  public List<String> losses() {
+    return List.copyOf(losses);
   }
 
   public List<Finding> all() {

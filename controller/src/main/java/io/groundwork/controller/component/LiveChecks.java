@@ -41,6 +41,12 @@ public interface LiveChecks {
   default void checkEdits(NodeQueries nodeQueries, Findings findings) {}
 
   /**
+   * Checks that the running cluster has no members that the inventory lacks, and that all are ready
+   * for a migration that it asks for. Commands that remove or replace a member skip this.
+   */
+  default void checkMembers(NodeQueries nodeQueries, Findings findings) {}
+
+  /**
    * Reports what the changes of a plan would cost, before anything is changed. An error stops the
    * run.
    *

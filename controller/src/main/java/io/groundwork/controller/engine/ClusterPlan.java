@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.session.Session.Observation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,18 @@ public record ClusterPlan(
     }
   }
 
+  /** Returns one plan with the phases of several, in their order. */
+  public static ClusterPlan join(PlanContext planContext, List<ClusterPlan> plans) {
+    List<Phase> phases = new ArrayList<>();
+    Map<String, List<Item>> items = new LinkedHashMap<>();
+    for (ClusterPlan plan : plans) {
+      phases.addAll(plan.phaseList.phases());
+      plan.itemsByHost.forEach(
+          (host, own) -> items.computeIfAbsent(host, h -> new ArrayList<>()).addAll(own));
+    }
+    return new ClusterPlan(planContext, new PhaseList(phases), items);
+  }
+
   /** Checks whether any host has drifted. */
   public boolean hasDrift() {
     return itemsByHost.keySet().stream().anyMatch(this::hasDrift);
@@ -62,7 +75,7 @@ public record ClusterPlan(
   }
 
   /** Returns the resources of a component that have drifted on any host. */
-  Map<Resource, Drift> drifted(String component) {
+  public Map<Resource, Drift> drifted(String component) {
     Map<Resource, Drift> drifted = new LinkedHashMap<>();
     itemsByHost.values().stream()
         .flatMap(List::stream)
@@ -75,7 +88,7 @@ public record ClusterPlan(
    * Checks whether the plan brings programs to a host, so that its present files prove nothing. A
    * tree that is unpacked again from the same archive is still checked for what it loses.
    */
-  boolean bringsPrograms(String host, List<String> deleted) {
+  public boolean bringsPrograms(String host, List<String> deleted) {
     return items(host).stream()
         .filter(Item::hasDrift)
         .anyMatch(
@@ -86,7 +99,7 @@ public record ClusterPlan(
   }
 
   /** Returns the resources of a host; empty if it has none. */
-  List<Item> items(String host) {
+  public List<Item> items(String host) {
     return itemsByHost.getOrDefault(host, List.of());
   }
 

@@ -110,7 +110,8 @@ final class GatherFacts {
   }
 
   private Facts facts(Host host, Session session) {
-    List<String> paths = new ArrayList<>(List.of(FormerMember.RECORDS, RebootQuery.RECORD));
+    List<String> paths =
+        new ArrayList<>(List.of(FormerMember.RECORDS, RebootQuery.RECORD, ClusterRecord.EVIDENCE));
     if (access == Access.DESCRIBE) {
       paths.add(Facts.INODES);
     }
@@ -159,6 +160,7 @@ final class GatherFacts {
   void join(Host host, Session session) {
     context.sessionPool().add(session);
     if (access.takesLocks) {
+      context.sessionPool().markLocked();
       context.measure(
           host.name(), Kind.CONNECT, "", "acquiring the lock", () -> hostLocks.take(session));
       session.announceRun(historyEntry());

@@ -1,129 +1,27 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.agent.resource.Drift;
-import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
-import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link LiveChecks} of the selected components, and reports their findings. */
+/** Asks the running services of the selected components whether they are as the inventory says. */
 public final class LiveCheckRunner {
   private final RunContext context;
   private final Set<Finding> reported = ConcurrentHashMap.newKeySet();
 
   public LiveCheckRunner(RunContext context) {
     this.context = context;
-  }
-
-  /**
-   * Reports the edits of the inventory that the running clusters cannot follow.
-   *
-   * @return whether there are none
-   */
-  public boolean checkEdits(PlanContext planContext) {
-    List<Finding> findings =
-        await(
-            context.runInputs().components().values().stream()
-                .filter(
-                    each ->
-                        isSelected(each) && !planContext.hostsWith(each.schema().name()).isEmpty())
-                .map(component -> component.liveChecks(planContext))
-                .map(checks -> start(found -> checks.checkEdits(context.sessionPool(), found)))
-                .toList());
-    return RestartRisks.report(context, findings);
-  }
-
-  /**
-   * Reports what the changes of a plan would cost.
-   *
-   * @return whether none of them is refused
-   */
-  public boolean checkChanges(ClusterPlan plan) {
-    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      Map<Resource, Drift> drifted = plan.drifted(component.schema().name());
-      if (!drifted.isEmpty()) {
-        LiveChecks own = component.liveChecks(plan.planContext());
-        checks.add(start(findings -> own.checkChanges(drifted, context.sessionPool(), findings)));
-      }
-    }
-    return RestartRisks.report(context, await(checks));
-  }
-
-  /** Does the same before a change, and aborts the run if one is refused. */
-  public void requireChanges(ClusterPlan plan) {
-    if (!checkChanges(plan)) {
-      throw new RunAbortedException("a change is refused");
-    }
-  }
-
-  /** Reports the packages, modules and images that hosts cannot get; true if there are none. */
-  public boolean checkSources(PlanContext planContext) {
-    NodeQueries nodes = context.sessionPool();
-    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      for (Host host : planContext.hostsWith(component.schema().name())) {
-        if (isSelected(component) && isInScope(host.name())) {
-          checks.add(start(found -> component.preflightSources(planContext, host, nodes, found)));
-        }
-      }
-    }
-    return RestartRisks.report(context, await(checks));
-  }
-
-  /**
-   * Reports the files that a plan deletes, and the services that would not start afterwards.
-   *
-   * @return whether all would start
-   */
-  public boolean checkStart(ClusterPlan plan) {
-    PlanContext planContext = plan.planContext();
-    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      for (Host host : planContext.hostsWith(component.schema().name())) {
-        List<String> deleted = DeletedFiles.on(plan, host.name());
-        // Two components may run from the same files.
-        boolean isAffected = isSelected(component) || !deleted.isEmpty();
-        LiveChecks own = component.liveChecks(planContext);
-        if (isAffected
-            && isInScope(host.name())
-            && own != LiveChecks.NONE
-            && !plan.bringsPrograms(host.name(), deleted)) {
-          checks.add(
-              start(findings -> own.checkStart(host, deleted, context.sessionPool(), findings)));
-        }
-      }
-    }
-    List<Finding> findings = await(checks);
-    findings.forEach(this::report);
-    DeletedFiles.findings(plan).forEach(this::report);
-    return findings.stream().noneMatch(finding -> finding.level() == Level.ERROR);
-  }
-
-  /**
-   * Does the same before a change.
-   *
-   * @throws RunAbortedException if a service would not start; it has been reported
-   */
-  public void requireStart(ClusterPlan plan) {
-    if (!checkStart(plan)) {
-      throw new RunAbortedException("a service would not start");
-    }
   }
 
   /** Returns the phases of an install, followed by those that stop services which nothing uses. */
@@ -271,7 +169,8 @@ public final class LiveCheckRunner {
     return findings;
   }
 
-  private void report(Finding finding) {
+  /** Reports a finding once. The host of an error will not count as complete. */
+  public void report(Finding finding) {
     if (reported.add(finding)) {
       context.runInputs().events().add(finding);
     }

@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,12 @@ import java.util.stream.Stream;
  * completed their own steps, and their final state may need that of the migrating component.
  */
 public final class MigrationSteps {
+  private static final Refusal PENDING =
+      new Refusal(
+          "install must run first",
+          "the inventory contains a change of the cluster that takes several steps",
+          "Run install, which performs them one by one, then run this command again.");
+
   private final RunContext context;
   private final PlanContext planContext;
 
@@ -80,16 +87,9 @@ public final class MigrationSteps {
     return plays().stream().anyMatch(play -> !of(play).isEmpty());
   }
 
-  /**
-   * Refuses to continue if install would need several steps. For commands that apply all changes in
-   * one step.
-   *
-   * @throws RunAbortedException if steps are required
-   */
-  public void requireNone() {
-    if (areRequired()) {
-      throw refuse();
-    }
+  /** Refuses a command that applies all changes at once, if install would need several steps. */
+  public List<Event.Failed> refusals() {
+    return areRequired() ? List.of(PENDING.failure(null)) : List.of();
   }
 
   /**
@@ -119,11 +119,7 @@ public final class MigrationSteps {
   }
 
   private RunAbortedException refuse() {
-    return context.refuse(
-        null,
-        "install must run first",
-        "the inventory contains a change of the cluster that takes several steps",
-        "Run install, which performs them one by one, then run this command again.");
+    return context.refuse(PENDING.failure(null));
   }
 
   /**

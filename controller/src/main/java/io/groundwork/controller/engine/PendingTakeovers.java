@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Takeover;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,24 +22,26 @@ public final class PendingTakeovers {
         .toList();
   }
 
-  /** Refuses a command that would stop or start the units of another installation. */
-  static void requireNone(RunContext context, PlanContext planContext) {
-    List<String> hosts = hosts(planContext);
-    if (!hosts.isEmpty()) {
-      throw context.refuse(
-          null,
-          "install must run first",
-          "the members on " + String.join(", ", hosts) + " have not been taken over yet",
-          "Run groundwork install, then run this command again.");
-    }
+  /** Checks whether a member has been taken over, or is halfway there. */
+  public static boolean hasBegun(PlanContext planContext) {
+    return planContext.facts().values().stream()
+        .flatMap(facts -> facts.former().stream())
+        .anyMatch(member -> member.stage() != FormerMember.Stage.FOUND);
   }
 
-  /**
-   * Reports the take-overs of a plan that cannot be made.
-   *
-   * @return whether all can
-   */
-  public static boolean check(RunContext context, ClusterPlan plan) {
+  /** Refuses a command that would stop or start the units of another installation. */
+  public static List<Event.Failed> refusals(PlanContext planContext) {
+    List<String> hosts = hosts(planContext);
+    Refusal refusal =
+        new Refusal(
+            "install must run first",
+            "the members on " + String.join(", ", hosts) + " have not been taken over yet",
+            "Run groundwork install, then run this command again.");
+    return hosts.isEmpty() ? List.of() : List.of(refusal.failure(null));
+  }
+
+  /** Finds the take-overs of a plan that cannot be made. */
+  public static List<Event.Finding> check(RunContext context, ClusterPlan plan) {
     List<Event.Finding> findings = new ArrayList<>();
     for (ClusterPlan.Item item : items(plan)) {
       String error = item.observation().error();
@@ -60,7 +63,7 @@ public final class PendingTakeovers {
               "after these steps there would be no way back to the former installation",
               "Run install with the inventory as adopt wrote it. Make the change afterwards."));
     }
-    return RestartRisks.report(context, findings);
+    return findings;
   }
 
   /** Reports what the take-overs of a plan will do to the former installation. */

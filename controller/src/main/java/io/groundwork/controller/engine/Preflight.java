@@ -2,13 +2,9 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
-import io.groundwork.controller.component.Component;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.preflight.NodeConditions;
-import io.groundwork.controller.preflight.PreflightChecks;
 import io.groundwork.controller.preflight.VulnerabilityCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
@@ -23,22 +19,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Starts every run: connects to the hosts, gathers their facts, and checks whether they fit the
- * inventory.
- */
+/** Starts every run: connects to the hosts, and gathers their facts. */
 public final class Preflight {
   private final RunContext context;
   private final RunInputs runInputs;
 
   /** Whether clusters may change without members that cannot be reached. */
   private boolean allowsAbsence;
-
-  /** Whether the run takes members over from other installations. */
-  private boolean takesOver;
-
-  /** Whether the facts are those of the inventory's hosts as the run found them. */
-  private boolean hasConnected;
 
   /** How a run uses the hosts. */
   public enum Access {
@@ -74,7 +61,7 @@ public final class Preflight {
   public PlanContext connect(Access access) {
     PlanContext reached = new GatherFacts(context, access).gather();
     context.hostOutcomes().markUnreachable(reached.unreachable());
-    hasConnected = true;
+
     return reached;
   }
 
@@ -87,9 +74,7 @@ public final class Preflight {
   public PlanContext preparePlanContext(Access access) {
     CompletableFuture<Map<String, ArchiveFile>> archives = startResolvingArchives();
     PlanContext reached = connect(access);
-    if (access == Access.CHANGE && !takesOver) {
-      PendingTakeovers.requireNone(context, reached);
-    }
+
     ChangeableHosts changeableHosts = new ChangeableHosts(context);
     PlanContext planContext =
         changeableHosts.select(reached, HostExecutor.join(archives), allowsAbsence);
@@ -115,25 +100,12 @@ public final class Preflight {
   }
 
   /**
-   * Does the same as {@link #preparePlanContext} and checks that the machines fit the inventory.
-   * The plan context also contains clusters that can change without their unreachable members.
-   *
-   * @throws RunAbortedException if they do not, or the run must end here; the reason has been
-   *     reported
+   * Does the same as {@link #preparePlanContext}, but the plan context also contains clusters that
+   * can change without their unreachable members.
    */
-  public PlanContext prepareCheckedPlanContext(Access access) {
+  public PlanContext prepareWithAbsentMembers(Access access) {
     allowsAbsence = true;
-    PlanContext planContext = preparePlanContext(access);
-    if (!checkFacts(planContext)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
-    return planContext;
-  }
-
-  /** Does the same for install, which alone may change clusters that it has yet to take over. */
-  public PlanContext prepareInstall() {
-    takesOver = true;
-    return prepareCheckedPlanContext(Access.CHANGE);
+    return preparePlanContext(access);
   }
 
   /** Continues with a host that has rebooted, over a new session, and takes its lock again. */
@@ -221,36 +193,6 @@ public final class Preflight {
     runInputs.events().add(new Event.Note(host, "", text));
   }
 
-  /**
-   * Checks the inventory against the facts of the hosts and reports all findings.
-   *
-   * @return whether there was no error
-   */
-  public boolean checkFacts(PlanContext planContext) {
-    // First, because the components' advice about ports and owners would mislead.
-    if (hasConnected && !reportFindings(new TakeoverChecks(context, planContext).check())) {
-      return false;
-    }
-    Findings findings = new Findings(this::isFixedByInstall);
-    for (Component component : runInputs.components().values()) {
-      if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
-        component.preflight(planContext, findings);
-      }
-    }
-    return reportFindings(findings);
-  }
-
-  /**
-   * Checks the inventory against the conditions of the hosts and reports all findings.
-   *
-   * @return whether there was no error
-   */
-  public boolean checkConditions(PlanContext planContext, NodeConditions conditions) {
-    Findings findings = new Findings(this::isFixedByInstall);
-    PreflightChecks.check(planContext, conditions, runInputs.components().values(), findings);
-    return reportFindings(findings);
-  }
-
   /** Warns of known vulnerabilities in the versions that the clusters use, without details. */
   public void reportVulnerabilities(PlanContext planContext) {
     VulnerabilityCheck.checkBriefly(planContext, runInputs.components().values())
@@ -261,21 +203,5 @@ public final class Preflight {
   public void describeVulnerabilities(PlanContext planContext) {
     VulnerabilityCheck.check(planContext, runInputs.components().values())
         .forEach(runInputs.events()::add);
-  }
-
-  private boolean reportFindings(Findings findings) {
-    List<Event.Finding> all = findings.all();
-    all.forEach(runInputs.events()::add);
-    return all.stream().noneMatch(finding -> finding.level() == Event.Level.ERROR);
-  }
-
-  private boolean isFixedByInstall(String name, String check) {
-    Host host = runInputs.inventory().hosts().get(name);
-    return host != null
-        && runInputs.components().values().stream()
-            .anyMatch(
-                c ->
-                    host.has(c.schema().name())
-                        && c.requirements(runInputs.inventory(), host).isFixed(check));
   }
 }

@@ -207,8 +207,8 @@ public final class ResourceApplier {
     }
     context
         .sessionPool()
-        .session(hostPhase.host())
         .apply(
+            hostPhase.host(),
             credentials.addTo(part),
             (index, drift, millis, error) -> {
               through.incrementAndGet();

@@ -79,6 +79,30 @@ public record RunContext(
     throw new RunAbortedException(failure.what());
   }
 
+  /** Reports findings or failures, and returns whether none of them is an error. */
+  public boolean report(List<? extends Event> findings) {
+    findings.forEach(runInputs.events()::add);
+    return findings.stream().noneMatch(RunContext::isError);
+  }
+
+  /**
+   * Reports what a check finds during a change.
+   *
+   * @throws RunAbortedException if there is an error
+   */
+  public void stopAtError(List<? extends Event> findings) {
+    if (!report(findings)) {
+      throw new RunAbortedException("a check has failed");
+    }
+    cancellation.throwIfCancelled();
+  }
+
+  /** Checks whether a finding or failure stops a run. */
+  public static boolean isError(Event event) {
+    return event instanceof Event.Failed
+        || (event instanceof Event.Finding finding && finding.level() == Event.Level.ERROR);
+  }
+
   /** Returns a runner for gates that belong to no phase of this run. */
   public GateRunner gateRunner() {
     return gateRunner(new PhaseList(List.of()));

@@ -1,14 +1,8 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.agent.resource.Archive;
-import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.engine.ClusterPlan.Item;
-import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -55,55 +49,5 @@ public final class ServicePhases {
       }
     }
     return new PhaseList(phases);
-  }
-
-  /**
-   * Refuses to start services whose files differ from the inventory, because users would start a
-   * configuration that no plan has shown.
-   *
-   * @throws RunAbortedException if there are such files; they have been reported
-   */
-  public static void requireUnchangedFiles(RunContext context, ClusterPlan plan) {
-    boolean settled = true;
-    for (String host : plan.itemsByHost().keySet()) {
-      List<Item> items = plan.items(host);
-      for (Item item : items) {
-        if (differs(item, items)) {
-          settled = false;
-          context.runInputs().events().add(finding(host, item));
-        }
-      }
-    }
-    if (!settled) {
-      throw new RunAbortedException("install must run first");
-    }
-  }
-
-  private static boolean differs(Item item, List<Item> all) {
-    if (item.resource() instanceof Service service) {
-      // A changed file is reported by itself, so the service is not reported again.
-      boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
-      return item.observation().error() != null
-          || (item.observation().drift().has("restart") && !told);
-    }
-    Phase phase = item.hostPhase().phase();
-    boolean read =
-        phase.waitsForRestart()
-            || phase.rollingRestartPolicy() != null
-            || item.resource() instanceof Archive
-            || item.resource() instanceof ProgramFile;
-    return read && item.hasDrift();
-  }
-
-  private static Event finding(String host, Item item) {
-    return new Event.Finding(
-        host,
-        item.hostPhase().phase().component() + "-files",
-        Level.ERROR,
-        item.resource().id() + " differs from the inventory",
-        "a start would apply changes that no plan has shown",
-        "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"
-            + " need it.",
-        false);
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.report.Report.HostStates;
@@ -29,6 +30,8 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   private final Connector connector;
   private final Inventory inventory;
   private boolean closed;
+  private volatile boolean holdsLocks;
+  private volatile boolean isReviewed;
 
   /**
    * @param connector opens additional connections for single queries
@@ -62,6 +65,28 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
     return session;
   }
 
+  /** Marks the run as one that changes hosts. It must then pass the review first. */
+  void markLocked() {
+    holdsLocks = true;
+  }
+
+  /** Lets the run change hosts. Only the review calls this. */
+  public void allowChanges() {
+    isReviewed = true;
+  }
+
+  private void requireReview() {
+    if (holdsLocks && !isReviewed) {
+      throw new IllegalStateException("the command changes a host without a review");
+    }
+  }
+
+  /** Applies resources on a host; see {@link Session#apply}. */
+  public void apply(String host, List<Resource> resources, Session.ResourceListener listener) {
+    requireReview();
+    session(host).apply(resources, listener);
+  }
+
   /** Makes every host stop after its current resource. */
   public void stopGracefully() {
     for (Session session : sessions.values()) {
@@ -86,6 +111,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
 
   @Override
   public Answer change(String host, NodeQuery query) {
+    requireReview();
     return send(host, query);
   }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, before the first change, that the members of other installations can be taken over. */
-final class TakeoverChecks {
+public final class TakeoverChecks {
   private static final String NAME = "takeover";
 
   /** The version of a release, also with the revision of a distribution's package. */
@@ -51,7 +51,7 @@ final class TakeoverChecks {
     }
   }
 
-  TakeoverChecks(RunContext context, PlanContext planContext) {
+  public TakeoverChecks(RunContext context, PlanContext planContext) {
     this.context = context;
     this.planContext = planContext;
 
@@ -89,7 +89,7 @@ final class TakeoverChecks {
     return "/etc/systemd/system/" + target.unit() + "## Written by Groundwork";
   }
 
-  Findings check() {
+  public Findings check() {
     for (Slot slot : slots) {
       FormerMember member = slot.member();
       HostCheck check = new HostCheck(findings, slot.host(), NAME);

@@ -170,7 +170,10 @@ class KubernetesClusterTest {
   void aResetEndsTheNodesBeforeTheControlPlane() {
     joinAll();
     scenario.run(new ResetOperation(true, null, true, UserConsent.GIVEN));
-    assertThat(failures()).singleElement().asString().contains("--delete-data lab");
+    assertThat(scenario.events(Event.Failed.class))
+        .singleElement()
+        .asString()
+        .contains("--delete-data lab");
 
     connect();
     addDrift("cp1", "no Kubernetes node", "stopped containerd.service");

@@ -11,7 +11,6 @@ import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.UpgradeRecord;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
-import io.groundwork.controller.command.remove.RemoveDeadHostOperation;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
@@ -229,7 +228,7 @@ class KubernetesUpgradeTest {
     scenario.nodes.get("w1").unreachable = "no route";
 
     scenario.run(
-        new RemoveDeadHostOperation(
+        RemoveOperation.ofDeadHost(
             new RemoveOperation.RemoveOptions("w1", 1, false, null, UserConsent.GIVEN),
             gone -> Optional.empty()));
 

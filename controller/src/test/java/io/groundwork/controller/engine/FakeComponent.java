@@ -17,6 +17,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -102,8 +103,10 @@ public class FakeComponent implements Component {
   }
 
   @Override
-  public @Nullable String revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
-    return revertBlockedBy.get(host.name());
+  public @Nullable Refusal revertBlockedBy(
+      PlanContext planContext, Host host, boolean deletesData) {
+    String why = revertBlockedBy.get(host.name());
+    return why == null ? null : new Refusal("reset refused", why, "Nothing was changed.");
   }
 
   @Override

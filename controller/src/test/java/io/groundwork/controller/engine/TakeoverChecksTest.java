@@ -11,6 +11,7 @@ import io.groundwork.agent.takeover.DataPlace;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.FormerMember.Stage;
 import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.controller.command.StopCommand;
 import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -166,7 +167,7 @@ class TakeoverChecksTest {
   @Test
   void stopDoesNotRunTheFormerStopScripts() {
     RunScenario scenario = new RunScenario(cluster);
-    scenario.run(context -> new Preflight(context).preparePlanContext(Preflight.Access.CHANGE));
+    scenario.run(new StopCommand());
     assertThat(scenario.events(Event.Failed.class))
         .map(Event.Failed::what)
         .containsExactly("install must run first");

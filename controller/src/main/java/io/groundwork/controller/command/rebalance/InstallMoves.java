@@ -14,14 +14,15 @@ import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.MigrationSteps;
 import io.groundwork.controller.engine.PhaseScheduler;
+import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.Planner;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -90,14 +91,10 @@ public final class InstallMoves {
     return pending;
   }
 
-  /**
-   * Reports the moves, and the reasons against them.
-   *
-   * @return whether they may begin
-   */
-  public boolean report() {
+  /** Reports the moves, and returns the reasons against them. */
+  public List<Finding> report() {
     if (planned == null) {
-      return true;
+      return List.of();
     }
     if (planned.hasOwnThrottles()) {
       note(
@@ -115,7 +112,7 @@ public final class InstallMoves {
     describe(
         planned.replicaMoves(planned.counts().fewer()), "get fewer replicas after all restarts");
     planned.dropped().forEach(each -> note(each.broker().name(), each.line()));
-    return RestartRisks.report(context, planned.refusals());
+    return planned.refusals();
   }
 
   /** Reports it as drift if an interrupted install has left work that no resource shows. */
@@ -189,7 +186,8 @@ public final class InstallMoves {
     }
     ClusterPlan rest =
         new Planner(context).plan(new LiveCheckRunner(context).installPhases(present), present);
-    RestartRisks.requireData(context, rest);
+    context.stopAtError(
+        new PlanEffects(rest, context.sessionPool(), Map.of()).membersWithoutData());
     return rest;
   }
 
@@ -255,7 +253,7 @@ public final class InstallMoves {
   }
 
   private void require(List<Finding> findings) {
-    if (!RestartRisks.report(context, findings)) {
+    if (!context.report(findings)) {
       throw new RunAbortedException("replicas cannot be moved");
     }
   }

@@ -11,9 +11,9 @@ import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
+import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ record KafkaStages(RunContext context) {
       }
     }
     ClusterPlan plan = new Planner(run).plan(new PhaseList(phases), planContext);
-    RestartRisks.requireData(run, plan);
+    run.stopAtError(new PlanEffects(plan, run.sessionPool(), Map.of()).membersWithoutData());
     apply(run, plan, run.gateRunner(plan.phaseList()));
   }
 

@@ -8,7 +8,11 @@ import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.InvalidInputException;
+import java.util.List;
 
 /**
  * Distributes Kafka's partitions evenly over all brokers of the inventory: shows the plan, asks for
@@ -45,6 +49,8 @@ public final class RebalanceOperation implements Operation {
     if (!planContext.unreachable().isEmpty()) {
       throw new RunAbortedException("some hosts cannot be reached");
     }
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REBALANCE);
+    review.require(planContext, hosts -> new IntendedChange.InCluster(hosts, false));
     PartitionMoveSteps reassignmentGates =
         PartitionMoveSteps.of(planContext).orElseThrow(() -> unknown(planContext));
     PartitionRebalance partitionRebalance =
@@ -58,10 +64,9 @@ public final class RebalanceOperation implements Operation {
             ? partitionRebalance.planByBytes()
             : partitionRebalance.plan(reassignmentGates.hosts().keySet());
     if (!rebalanceOptions.dryRun()) {
-      if (changes > 0) {
-        UserConsent.ask(
-            context, rebalanceOptions.consent(), "Partitions to move: " + changes + ".");
-      }
+      review.confirm(
+          changes > 0 ? rebalanceOptions.consent() : UserConsent.GIVEN,
+          List.of("Partitions to move: " + changes + "."));
       partitionRebalance.run();
     }
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);

@@ -14,9 +14,9 @@ import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
+import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.ResourceApplier;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.ServicePhases;
@@ -131,7 +131,9 @@ final class ClusterServices {
 
   /** Refuses to go on if a service would start without its data. */
   void requireData(Set<String> hosts) {
-    RestartRisks.requireData(context, observe(hosts, service -> service));
+    context.stopAtError(
+        new PlanEffects(observe(hosts, service -> service), context.sessionPool(), Map.of())
+            .membersWithoutData());
   }
 
   /** Enables and starts the service of a component, if it has one. */

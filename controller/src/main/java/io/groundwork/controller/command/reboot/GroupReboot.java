@@ -1,7 +1,6 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.command.reboot.MachineGate.ClockCorrect;
 import io.groundwork.controller.command.reboot.MachineGate.EarlierCommandEnded;
 import io.groundwork.controller.command.reboot.RebootRecord.Stage;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -12,6 +11,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.ClockCorrect;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Preflight;

@@ -7,12 +7,10 @@ import io.groundwork.agent.query.RebootQuery.CommandState;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.report.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The gates that a machine passes before its services start again. */
@@ -134,52 +132,6 @@ interface MachineGate extends Gate {
                   + ". Check /etc/fstab and dmesg, and mount the disk. If you have moved the data on purpose,"
                   + " delete its line from "
                   + RebootQuery.RECORD);
-    }
-  }
-
-  /**
-   * Passes when the clock agrees with those of other hosts, within the limit of the preflight
-   * check. A broker with a clock in the future would delete messages before their time.
-   *
-   * @param others hosts to compare with; this machine's clock counts, too, if they are few
-   */
-  record ClockCorrect(String host, List<String> others) implements MachineGate {
-    private static final long MOST_MILLIS = 30_000;
-    private static final int COMPARED = 3;
-
-    @Override
-    public String name() {
-      return "clock correct";
-    }
-
-    @Override
-    public Verdict check(NodeQueries nodeQueries) {
-      OptionalLong own = offset(host, nodeQueries);
-      if (own.isEmpty()) {
-        return new Verdict.NotYet("it did not return its time");
-      }
-      List<Long> offsets = new ArrayList<>();
-      for (int i = 0; i < others.size() && offsets.size() < COMPARED; i++) {
-        offset(others.get(i), nodeQueries).ifPresent(offsets::add);
-      }
-      if (offsets.size() % 2 == 0) {
-        offsets.add(0L);
-      }
-      offsets.sort(null);
-      long off = own.getAsLong() - offsets.get(offsets.size() / 2);
-      String text =
-          Format.time(Math.abs(off)) + (off < 0 ? " behind" : " ahead of") + " the other clocks";
-      return Math.abs(off) <= MOST_MILLIS
-          ? new Verdict.Pass(text)
-          : new Verdict.NotYet(text + ". Set the clock, and keep it synchronized");
-    }
-
-    /** Returns how far a host's clock is ahead of this machine's. */
-    private static OptionalLong offset(String host, NodeQueries nodeQueries) {
-      Answer answer = nodeQueries.ask(host, new NodeQuery.Clock(RebootHost.MILLIS));
-      return answer instanceof Answer.Text time && time.text().matches("[0-9]{1,18}")
-          ? OptionalLong.of(Long.parseLong(time.text()) - System.currentTimeMillis())
-          : OptionalLong.empty();
     }
   }
 }

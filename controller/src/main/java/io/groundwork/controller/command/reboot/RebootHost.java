@@ -195,7 +195,9 @@ final class RebootHost {
   /** Does not report the record as a change, because the user has not asked for it. */
   private void apply(Resource resource) {
     List<@Nullable String> errors = new ArrayList<>();
-    session().apply(List.of(resource), (index, drift, millis, error) -> errors.add(error));
+    context
+        .sessionPool()
+        .apply(name(), List.of(resource), (index, drift, millis, error) -> errors.add(error));
     if (errors.isEmpty()) {
       throw new RunAbortedException("the run was stopped");
     }

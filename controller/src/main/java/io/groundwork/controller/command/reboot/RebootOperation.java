@@ -4,16 +4,16 @@ import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RestartGroup;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.ServicePhases;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
@@ -47,7 +47,24 @@ public final class RebootOperation implements Operation {
 
   @Override
   public void run(RunContext context) {
-    ClusterServices services = new ClusterServices(context, connect(context));
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REBOOT);
+    RebootRound round = review.require(connect(context), hosts -> plan(context, hosts));
+    if (!round.waiting().isEmpty()) {
+      rebootAll(context, review, round);
+    } else if (!options.dryRun()) {
+      review.confirm(UserConsent.GIVEN);
+    }
+    if (!options.dryRun()) {
+      context.cancellation().throwIfCancelled();
+      HostExecutor.awaitAll(
+          Stream.concat(round.hosts().stream(), doneElsewhere(context, round.services()).stream())
+              .map(host -> context.executor().start(host::removeRecord))
+              .toList());
+    }
+  }
+
+  private RebootRound plan(RunContext context, PlanContext planContext) {
+    ClusterServices services = new ClusterServices(context, planContext);
     List<Host> selected =
         context.runInputs().inventory().hosts().values().stream()
             .filter(host -> context.scope().changeableHosts().contains(host.name()))
@@ -62,16 +79,15 @@ public final class RebootOperation implements Operation {
         context.hostOutcomes().markComplete(hosts.get(i).name());
       }
     }
-    if (!waiting.isEmpty()) {
-      rebootAll(context, services, waiting);
-    }
-    if (!options.dryRun()) {
-      context.cancellation().throwIfCancelled();
-      HostExecutor.awaitAll(
-          Stream.concat(hosts.stream(), doneElsewhere(context, services).stream())
-              .map(host -> context.executor().start(host::removeRecord))
-              .toList());
-    }
+    Planner planner = new Planner(context);
+    ClusterPlan whole = planner.plan(planContext);
+    return new RebootRound(
+        planner.plan(ServicePhases.of(whole.phaseList()), planContext),
+        whole,
+        new RebootPreflight(context, services),
+        hosts,
+        waiting,
+        services.stopped(planContext.facts().keySet()));
   }
 
   /**
@@ -90,12 +106,12 @@ public final class RebootOperation implements Operation {
         : hosts.stream().filter(RebootHost::isDone).toList();
   }
 
-  /** Connects, and refuses if a reboot would start services in a way that no plan has shown. */
+  /** Connects, and refuses if a selected machine does not answer. */
   private PlanContext connect(RunContext context) {
     BootWaiter waiter = new BootWaiter(context, options.bootTimeout());
     PlanContext planContext =
         new Preflight(context.withConnector(waiter::open))
-            .prepareCheckedPlanContext(options.dryRun() ? Access.VERIFY : Access.CHANGE);
+            .prepareWithAbsentMembers(options.dryRun() ? Access.VERIFY : Access.CHANGE);
     Set<String> missing = new TreeSet<>(context.scope().changeableHosts());
     missing.removeAll(planContext.facts().keySet());
     if (!missing.isEmpty()) {
@@ -105,10 +121,7 @@ public final class RebootOperation implements Operation {
           "the run cannot work on " + String.join(", ", missing),
           "Run the command again when all machines answer. --limit '!NAME' leaves one out.");
     }
-    ClusterPlan plan = new Planner(context).plan(planContext);
-    RestartRisks.requireData(context, plan);
-    ServicePhases.requireUnchangedFiles(context, plan);
-    new LiveCheckRunner(context).requireStart(plan);
+
     return planContext;
   }
 
@@ -139,24 +152,21 @@ public final class RebootOperation implements Operation {
     return isNeeded;
   }
 
-  /** Removes each host from those that wait when it is done. */
-  private void rebootAll(
-      RunContext context, ClusterServices before, Map<String, RebootHost> waiting) {
-    Map<String, List<String>> stopped = before.stopped(before.planContext().facts().keySet());
-    new RebootPreflight(context, before).require(waiting.values(), stopped);
+  private void rebootAll(RunContext context, ChangeReview review, RebootRound round) {
+    ClusterServices before = round.services();
+    Map<String, RebootHost> waiting = new TreeMap<>(round.waiting());
     List<RebootHost> outOfService =
         waiting.values().stream()
-            .filter(host -> stopped.containsKey(host.name()) || host.hasRebooted())
+            .filter(host -> round.stopped().containsKey(host.name()) || host.hasRebooted())
             .toList();
     Set<String> reasons = announce(context, before, waiting, outOfService);
     if (options.dryRun()) {
       waiting.keySet().forEach(host -> report(context, wouldChange(host)));
       return;
     }
-    UserConsent.ask(
-        context,
+    review.confirm(
         options.consent(),
-        "Up to " + Format.count(waiting.size(), "machine") + " will reboot.");
+        List.of("Up to " + Format.count(waiting.size(), "machine") + " will reboot."));
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
 
     ClusterServices services = before;

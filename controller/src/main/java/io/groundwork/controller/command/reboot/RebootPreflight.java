@@ -6,16 +6,16 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ComponentHooks;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.ssh.SshRoute;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,9 +31,8 @@ record RebootPreflight(RunContext context, ClusterServices services) {
   /**
    * @param hosts the machines to reboot
    * @param stopped the components whose service does not run, by host
-   * @throws RunAbortedException if they cannot; the reasons have been reported
    */
-  void require(Collection<RebootHost> hosts, Map<String, List<String>> stopped) {
+  List<Finding> check(Collection<RebootHost> hosts, Map<String, List<String>> stopped) {
     Findings findings = new Findings();
     ComponentHooks hooks = new ComponentHooks(context, services.planContext());
     String ownBoot = ownBoot();
@@ -68,9 +67,20 @@ record RebootPreflight(RunContext context, ClusterServices services) {
         hosts.stream().filter(RebootHost::hasRebooted).map(RebootHost::name).toList(),
         stopped,
         findings);
-    if (!RestartRisks.report(context, findings.all())) {
-      throw new RunAbortedException("the machines cannot reboot now");
+    return findings.all();
+  }
+
+  /** Returns what the reboots of these machines interrupt, in whatever order. */
+  List<Finding> availabilityRisks(List<String> rebooting, Map<String, List<String>> stopped) {
+    List<Finding> risks = new ArrayList<>();
+    for (Phase phase : services.phases()) {
+      List<String> running = running(phase, rebooting, stopped);
+      if (!running.isEmpty()) {
+        risks.addAll(
+            ClusterServices.policy(phase).availabilityRisks(running, context.sessionPool()));
+      }
     }
+    return risks;
   }
 
   /**
@@ -149,12 +159,7 @@ record RebootPreflight(RunContext context, ClusterServices services) {
 
   private void checkCluster(
       Phase phase, List<String> rebooting, Map<String, List<String>> stopped, Findings findings) {
-    List<String> running = running(phase, rebooting, stopped);
-    if (!running.isEmpty()) {
-      ClusterServices.policy(phase)
-          .availabilityRisks(running, context.sessionPool())
-          .forEach(findings::add);
-    }
+
     if (ClusterServices.members(phase, rebooting).isEmpty()) {
       return;
     }

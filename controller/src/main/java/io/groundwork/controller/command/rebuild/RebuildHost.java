@@ -2,6 +2,7 @@ package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.command.security.HostKeyRetirement;
 import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.component.Gate;
@@ -14,18 +15,19 @@ import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.ChangeList;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.GateTimeout;
-import io.groundwork.controller.engine.GatherConditions;
-import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
@@ -46,12 +49,11 @@ final class RebuildHost {
   private final RunContext context;
   private final Host host;
   private final List<MemberRecovery> recoveries;
-  private final Set<String> acceptedLosses;
+  private final RebuildOptions options;
   private final BiConsumer<RunContext, List<MemberRecovery>> healthCheck;
 
   /**
    * @param context a context whose inventory contains the host's ids
-   * @param acceptedLosses names of the data that may be lost
    * @param healthCheck checks whether the cluster can do without the host, and aborts the run if
    *     not
    */
@@ -59,55 +61,102 @@ final class RebuildHost {
       RunContext context,
       Host host,
       List<MemberRecovery> recoveries,
-      Set<String> acceptedLosses,
+      RebuildOptions options,
       BiConsumer<RunContext, List<MemberRecovery>> healthCheck) {
     this.context = context;
     this.host = host;
     this.recoveries = recoveries;
-    this.acceptedLosses = acceptedLosses;
+    this.options = options;
     this.healthCheck = healthCheck;
   }
 
-  void run(Map<String, Facts> facts) {
-    Preflight preflight = new Preflight(context);
-    PlanContext planContext = preflight.preparePlanContext(inOrder(facts));
-    if (!preflight.checkFacts(planContext)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
-    PhaseList phaseList = phases(planContext);
-    ClusterPlan plan = new Planner(context).plan(phaseList, planContext);
+  void run(ChangeReview review, Map<String, Facts> facts) {
+    PlanContext planContext = new Preflight(context).preparePlanContext(inOrder(facts));
+    Rebuild rebuild =
+        review.require(
+            planContext,
+            hosts ->
+                new Rebuild(
+                    new Planner(context).plan(phases(hosts), hosts),
+                    !options.acceptedLosses().isEmpty()));
+    ClusterPlan plan = rebuild.plan();
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
         .forEach(context.hostOutcomes()::markComplete);
-    if (!plan.hasDrift() || serves(plan)) {
+    if (rebuild.isEmpty()) {
       verifyUnchanged(plan);
-      new KeyRetirement(context).lockOut(planContext);
+      if (!options.dryRun()) {
+        review.confirm(options.consent());
+        new KeyRetirement(context).lockOut(planContext);
+      }
       return;
     }
-    new LiveCheckRunner(context).requireChanges(plan);
     // A member that an earlier rebuild has started has already joined its cluster again.
     List<MemberRecovery> away =
         recoveries.stream().filter(r -> !serves(plan, r.component())).toList();
     healthCheck.accept(context, away);
-    GateRunner gateRunner = context.gateRunner(phaseList);
+    List<String> question = announcePendingEdits(context, planContext, host.name());
+    HostKeyRetirement keys = HostKeyRetirement.ofRebuilt(context, planContext, host);
+    if (options.dryRun()) {
+      plan.report(context, true);
+      requireLossesAccepted(away, planContext);
+      return;
+    }
+    review.confirm(options.consent(), question);
+    GateRunner gateRunner = context.gateRunner(plan.phaseList());
     away.forEach(memberRecovery -> gateRunner.run(memberRecovery.deregistrationSteps()));
     gateRunner.requireOpen(
         away.stream()
             .flatMap(memberRecovery -> memberRecovery.deregisteredGates().stream())
             .toList());
     requireLossesAccepted(away, planContext);
-    if (!preflight.checkConditions(
-        planContext, new GatherConditions(context, false).gatherConditions(planContext))) {
-      throw new RunAbortedException("preflight checks failed");
-    }
     context.cancellation().throwIfCancelled();
-    HostKeyRetirement keys = HostKeyRetirement.ofRebuilt(context, planContext, host);
     keys.record();
-    new PhaseScheduler(context, gateRunner.withTimeouts(this::timeout)).apply(plan);
+    new StageRunner(context, gateRunner.withTimeouts(this::timeout)).finish(plan);
     note(
         "the host is back in its cluster: all gates (health checks) passed"
             + (keys.isNeeded() ? "" : ", and no other host was changed"));
     keys.lockOut();
+  }
+
+  /** The installation of the one host. */
+  private record Rebuild(ClusterPlan plan, boolean deletesData) implements IntendedChange {
+    @Override
+    public boolean isEmpty() {
+      return !plan.hasDrift() || serves(plan);
+    }
+  }
+
+  /**
+   * Reports the edits of the inventory that the rebuilt host gets before the others.
+   *
+   * @return the sentence for the question; none without such edits
+   */
+  static List<String> announcePendingEdits(
+      RunContext context, PlanContext planContext, String host) {
+    RunInputs inputs = context.runInputs();
+    Set<String> others = new TreeSet<>(planContext.facts().keySet());
+    others.remove(host);
+    PhaseList all =
+        PhaseList.of(
+            inputs.playbook(),
+            inputs.components(),
+            planContext,
+            others,
+            inputs.components().keySet());
+    List<String> edits =
+        ChangeList.of(
+            new Planner(context)
+                .plan(new PhaseList(TopicPhases.leaveTopics(all.phases())), planContext));
+    if (edits.isEmpty()) {
+      return List.of();
+    }
+    String text =
+        host
+            + " gets the inventory's values, but the other hosts keep theirs until the next install: "
+            + String.join("; ", edits);
+    inputs.events().add(new Event.Note(null, "", text));
+    return List.of(text + ".");
   }
 
   private Map<String, Facts> inOrder(Map<String, Facts> facts) {
@@ -219,7 +268,8 @@ final class RebuildHost {
     for (MemberRecovery memberRecovery : away) {
       for (DataLoss dataLoss :
           memberRecovery.dataLosses(planContext.facts(host), context.sessionPool())) {
-        boolean given = !dataLoss.names().isEmpty() && acceptedLosses.containsAll(dataLoss.names());
+        boolean given =
+            !dataLoss.names().isEmpty() && options.acceptedLosses().containsAll(dataLoss.names());
         accepted &= given;
         context.runInputs().events().add(given ? dataLoss.accepted() : dataLoss.finding());
       }

@@ -12,22 +12,23 @@ import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
 import io.groundwork.controller.session.HostKeys.Key;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,21 +42,28 @@ import org.jspecify.annotations.Nullable;
  * lost, unless the user has given up that data by name.
  */
 public final class RebuildOperation implements Operation {
+  private final RebuildOptions options;
   private final String name;
-  private final @Nullable String fingerprint;
-  private final Set<String> acceptedLosses;
   private final HostKeys keys;
 
   /**
-   * @param name the name of the host in the inventory
+   * The options of a rebuild.
+   *
+   * @param host the name of the host in the inventory
    * @param fingerprint the fingerprint of its new key, as read on the machine; null if not given
    * @param acceptedLosses names of the data that may be lost if no other member has it
+   * @param consent is requested if the host would get edits that the others do not have
    */
-  public RebuildOperation(
-      String name, @Nullable String fingerprint, Set<String> acceptedLosses, HostKeys keys) {
-    this.name = name;
-    this.fingerprint = fingerprint;
-    this.acceptedLosses = Set.copyOf(acceptedLosses);
+  public record RebuildOptions(
+      String host,
+      @Nullable String fingerprint,
+      Set<String> acceptedLosses,
+      boolean dryRun,
+      UserConsent consent) {}
+
+  public RebuildOperation(RebuildOptions options, HostKeys keys) {
+    this.options = options;
+    this.name = options.host();
     this.keys = keys;
   }
 
@@ -63,18 +71,25 @@ public final class RebuildOperation implements Operation {
   public void run(RunContext context) {
     Inventory all = context.runInputs().inventory();
     Host host = named(all);
-    HostKeyProof proof = new HostKeyProof(host, fingerprint, all.file());
+    HostKeyProof proof = new HostKeyProof(host, options.fingerprint(), all.file());
     Comparison compared = keys.compare(host);
     proof.refusal(compared).ifPresent(context::refuse);
     Inventory others = all.filter(other -> !other.name().equals(name));
     Map<String, Facts> facts = new LinkedHashMap<>(others(context, others));
     PlanContext rest =
         new Preflight(context.withInventory(others)).preparePlanContext(Map.copyOf(facts));
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
+    review.identify(rest);
     MigrationSteps steps = new MigrationSteps(context.withInventory(others), rest);
     Optional<Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
       steps.requireRebuildable(Facts.NONE);
       requireOthersHealthy(context, recoveries(context, all, rest, host));
+      if (options.dryRun()) {
+        reportWithoutLogin(
+            context, review, new PlanContext(all, facts, rest.archives(), Set.of(name)));
+        return;
+      }
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
@@ -86,9 +101,24 @@ public final class RebuildOperation implements Operation {
             context.withInventory(all.with(known)),
             known,
             recoveries(context, all, rest, known),
-            acceptedLosses,
+            options,
             this::requireOthersHealthy)
-        .run(facts);
+        .run(review, facts);
+  }
+
+  /** A dry run accepts no host key, so it sees only the other hosts. */
+  private void reportWithoutLogin(RunContext context, ChangeReview review, PlanContext others) {
+    review.require(others, hosts -> new IntendedChange.InCluster(hosts, false));
+    RebuildHost.announcePendingEdits(context, others, name);
+    note(
+        context,
+        "rebuild accepts the new host key and installs the machine; a dry run does not log in with it");
+    context
+        .runInputs()
+        .events()
+        .add(
+            new Event.ResourceDone(
+                name, "", "Rebuild", "machine", Event.Outcome.WOULD_CHANGE, List.of(), 0, null));
   }
 
   private Host named(Inventory all) {
@@ -123,7 +153,8 @@ public final class RebuildOperation implements Operation {
   }
 
   private PlanContext connect(RunContext context, Inventory hosts) {
-    return new Preflight(context.withInventory(hosts)).connect(Access.CHANGE);
+    return new Preflight(context.withInventory(hosts))
+        .connect(options.dryRun() ? Access.VERIFY : Access.CHANGE);
   }
 
   /** Returns how each cluster of the host can recover it. */
@@ -181,95 +212,5 @@ public final class RebuildOperation implements Operation {
 
   private void note(RunContext context, String text) {
     context.runInputs().events().add(new Event.Note(name, "", text));
-  }
-
-  /**
-   * Decides whether to trust the new host key of a reinstalled machine. The user must have read its
-   * fingerprint on the machine itself; the key presented over the network proves nothing.
-   *
-   * @param fingerprint the fingerprint read there, {@code SHA256:} and 43 characters; null if not
-   *     given
-   * @param inventory the inventory file, for the suggested command
-   */
-  private record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
-    private static final String FORM = "SHA256:[A-Za-z0-9+/]{43}";
-
-    /**
-     * @throws InvalidInputException if the fingerprint is malformed
-     */
-    HostKeyProof {
-      if (fingerprint != null && !fingerprint.matches(FORM)) {
-        throw new InvalidInputException(
-            "--host-key " + fingerprint,
-            "not a valid fingerprint: expected SHA256: and 43 characters",
-            "Read it on the machine's console: " + onConsole());
-      }
-    }
-
-    /** Returns the reason to refuse the host, or empty if one of its keys is trusted. */
-    Optional<Event.Failed> refusal(Comparison keys) {
-      if (fingerprint == null) {
-        return keys.trusted() ? Optional.empty() : Optional.of(unproved(keys));
-      }
-      return keys.presented(fingerprint).isPresent()
-          ? Optional.empty()
-          : Optional.of(
-              failed(
-                  "host key refused",
-                  keys.place()
-                      + " presented "
-                      + list(keys.presented())
-                      + ", none of which matches "
-                      + fingerprint,
-                  "Nothing was changed. Read the fingerprint on the machine's console ("
-                      + onConsole()
-                      + "), and check that the address belongs to this machine. If both are"
-                      + " correct, the connection may be intercepted."));
-    }
-
-    /** Returns the key to add to the known hosts, or empty if it is already there. */
-    Optional<Key> accepted(Comparison keys) {
-      return keys.trusted() || fingerprint == null ? Optional.empty() : keys.presented(fingerprint);
-    }
-
-    private Event.Failed unproved(Comparison keys) {
-      String known =
-          keys.known().isEmpty()
-              ? keys.file() + " contains no key of this host"
-              : keys.file() + " contains " + list(keys.known());
-      return failed(
-          keys.known().isEmpty() ? "host key unknown" : "host key changed",
-          keys.place() + " presented " + list(keys.presented()) + "; " + known,
-          "Nothing was changed. Read the fingerprints on the machine's console ("
-              + onConsole()
-              + "). If one of them matches a presented key, run: "
-              + command()
-              + ", with the fingerprint from the console. If none matches, the connection may be"
-              + " intercepted.");
-    }
-
-    /**
-     * Returns the command to run next. It does not contain the presented fingerprint, because users
-     * would paste it without comparing.
-     */
-    private String command() {
-      return "groundwork rebuild --host "
-          + host.name()
-          + " -i "
-          + inventory
-          + " --host-key FINGERPRINT";
-    }
-
-    private static String onConsole() {
-      return "for f in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $f; done";
-    }
-
-    private static String list(List<Key> keys) {
-      return keys.stream().map(Key::toString).collect(Collectors.joining(", "));
-    }
-
-    private Event.Failed failed(String what, String why, String next) {
-      return new Event.Failed(host.name(), what, why, next, ExitCodes.UNREACHABLE);
-    }
   }
 }

@@ -11,11 +11,11 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.ResetPlan;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
@@ -105,7 +105,7 @@ final class HostCleanup {
     PhaseList phaseList = phases(data);
     ClusterPlan plan = plan(phaseList);
     if (plan.hasDrift()) {
-      new PhaseScheduler(context, context.gateRunner(install)).apply(plan);
+      new StageRunner(context, context.gateRunner(install)).finish(plan);
     }
     context.cancellation().throwIfCancelled();
   }

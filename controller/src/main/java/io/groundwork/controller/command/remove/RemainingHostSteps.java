@@ -2,18 +2,18 @@ package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
+import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.engine.ChangeList;
 import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
@@ -23,35 +23,19 @@ import java.util.Set;
 /**
  * Performs the steps of the remaining hosts when a host leaves their clusters. Each step changes
  * nothing if it is already complete.
+ *
+ * @param context the run context of the remaining hosts
+ * @param planContext the plan context of the remaining hosts
+ * @param leavingHost the name of the leaving host
  */
-final class RemainingHostSteps {
-  private final RunContext context;
-  private final PlanContext planContext;
-  private final String leavingHost;
-
-  /**
-   * @param context the run context of the remaining hosts
-   * @param planContext the plan context of the remaining hosts
-   * @param leavingHost the name of the leaving host
-   */
-  RemainingHostSteps(RunContext context, PlanContext planContext, String leavingHost) {
-    this.context = context;
-    this.planContext = planContext;
-    this.leavingHost = leavingHost;
+record RemainingHostSteps(RunContext context, PlanContext planContext, String leavingHost) {
+  /** Plans all that the removal changes on them, which includes pending edits of the inventory. */
+  ClusterPlan plan() {
+    return plan(all());
   }
 
-  /** Shows what would change on the remaining hosts in the current state. */
-  void report() {
-    plan(all()).report(context, true);
-  }
-
-  /**
-   * Reports what the changes of the remaining hosts cost, and checks that the inventory accepts it.
-   */
-  void requireChangesAccepted() {
-    ClusterPlan plan = plan(all());
-    new LiveCheckRunner(context).requireChanges(plan);
-    RestartRisks.requireAccepted(context, plan);
+  /** Reports that plan, and returns the sentence for the question that names its changes. */
+  List<String> announce(ClusterPlan plan, boolean dryRun) {
     List<Phase> topics =
         PhaseList.of(context, planContext).phases().stream()
             .filter(TopicPhases::changesTopics)
@@ -60,6 +44,30 @@ final class RemainingHostSteps {
       String text = "topics differ from the inventory; remove leaves them to the next install";
       context.runInputs().events().add(new Event.Note(null, HostRemoval.KAFKA, text));
     }
+    List<String> changes = ChangeList.of(plan);
+    changes.forEach(
+        each ->
+            context
+                .runInputs()
+                .events()
+                .add(new Event.Note(null, "", "the removal also changes " + each)));
+    if (dryRun) {
+      plan.report(context, true);
+    }
+    return changes.isEmpty()
+        ? List.of()
+        : List.of("The hosts that stay will change: " + String.join("; ", changes) + ".");
+  }
+
+  /** Takes the leaving host out of a cluster, if that can do without it. */
+  void remove(MemberExit memberExit) {
+    context.gateRunner().requireOpen(memberExit.gates());
+    context.gateRunner().run(memberExit.steps());
+  }
+
+  /** Reports a note about the leaving host. */
+  void note(String text) {
+    context.runInputs().events().add(new Event.Note(leavingHost, "", text));
   }
 
   /**
@@ -91,7 +99,8 @@ final class RemainingHostSteps {
 
   /** Removes the host from the member list of the ZooKeeper ensemble. */
   void removeFromEnsemble() {
-    apply(context, planContext, phases(Set.of(HostRemoval.ZOOKEEPER)).phases());
+    new StageRunner(context)
+        .applyIfDrifted(planContext, phases(Set.of(HostRemoval.ZOOKEEPER)).phases());
   }
 
   /**
@@ -99,7 +108,7 @@ final class RemainingHostSteps {
    */
   void finish() {
     PhaseList all = all();
-    apply(context, planContext, all.phases());
+    new StageRunner(context).applyIfDrifted(planContext, all.phases());
     new LiveVerification(context.gateRunner(all))
         .requireOpen(all, planContext, context.hostOutcomes());
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
@@ -123,19 +132,5 @@ final class RemainingHostSteps {
             context.scope().changeableHosts(),
             only);
     return new PhaseList(TopicPhases.leaveTopics(install.phases()));
-  }
-
-  /**
-   * Applies phases to the hosts of the plan context. The hosts do not count as complete yet,
-   * because further steps follow.
-   */
-  static void apply(RunContext on, PlanContext planContext, List<Phase> phases) {
-    PhaseList phaseList = new PhaseList(phases);
-    ClusterPlan plan = new Planner(on).plan(phaseList, planContext);
-    if (plan.hasDrift()) {
-      new PhaseScheduler(on, on.gateRunner(phaseList)).apply(plan);
-    }
-    on.hostOutcomes().markIncomplete(planContext.facts().keySet());
-    on.cancellation().throwIfCancelled();
   }
 }

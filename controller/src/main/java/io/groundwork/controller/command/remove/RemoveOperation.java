@@ -1,24 +1,25 @@
 package io.groundwork.controller.command.remove;
 
-import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.controller.command.rebalance.PartitionRebalance;
 import io.groundwork.controller.command.security.HostKeyRetirement;
 import io.groundwork.controller.component.MemberExit;
-import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
-import io.groundwork.controller.report.Event;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.session.HostReachability;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  * be deleted, that happens last, after another check that the clusters no longer know the host.
  */
 public final class RemoveOperation implements Operation {
-  private static final String ANOTHER =
-      "First add another host with the same role and run install, then remove this one.";
-
   private final RemoveOptions removeOptions;
+
+  /** Checks whether a host that is said to be gone answers; null for a host that exists. */
+  private final @Nullable HostReachability reachability;
 
   /**
    * The options of a removal.
@@ -65,92 +66,107 @@ public final class RemoveOperation implements Operation {
       UserConsent consent) {}
 
   public RemoveOperation(RemoveOptions removeOptions) {
+    this(removeOptions, null);
+  }
+
+  private RemoveOperation(RemoveOptions removeOptions, @Nullable HostReachability reachability) {
     this.removeOptions = removeOptions;
+    this.reachability = reachability;
+  }
+
+  /** Returns the removal of a host whose machine is gone for good; see {@link DeadHost}. */
+  public static RemoveOperation ofDeadHost(
+      RemoveOptions removeOptions, HostReachability reachability) {
+    return new RemoveOperation(removeOptions, reachability);
   }
 
   @Override
   public void run(RunContext context) {
-    if (removeOptions.dataDeletionConsent() != null) {
-      removeOptions.dataDeletionConsent().requireHostName(removeOptions.host());
-    }
-    HostRemoval hostRemoval = HostRemoval.of(context.runInputs(), removeOptions.host());
-    refuseLimits(context);
-    Access access = removeOptions.dryRun() ? Access.VERIFY : Access.CHANGE;
-    PlanContext planContext = new Preflight(context).preparePlanContext(access);
-    if (!planContext.facts().keySet().equals(context.runInputs().inventory().hosts().keySet())) {
-      throw new RunAbortedException("some hosts cannot be reached");
-    }
-    RunContext others = hostRemoval.others(context);
-    PlanContext rest = hostRemoval.remaining(planContext);
-    if (!new Preflight(others).checkFacts(rest)) {
-      throw new RunAbortedException("preflight checks failed");
-    }
-    requireKnownIds(planContext, hostRemoval);
-    new MigrationSteps(others, rest).requireNone();
-    MemberRemoval memberRemoval =
-        hostRemoval.host().has(HostRemoval.ZOOKEEPER)
-            ? MemberRemoval.of(planContext, removeOptions.host())
-            : null;
-    hostRemoval.requireDispensable(
-        context, memberRemoval == null ? null : memberRemoval.refusal(), ANOTHER);
-    List<MemberExit> memberExits = hostRemoval.memberExits(context, planContext, rest, ANOTHER);
-    HostCleanup hostCleanup = new HostCleanup(context, hostRemoval, planContext);
-    if (removeOptions.dataDeletionConsent() != null) {
-      hostCleanup.requireSeparateDirectories();
-    }
-    RemainingHostSteps remainingHosts = new RemainingHostSteps(others, rest, removeOptions.host());
-    LeavingHostSteps leaveClusters =
-        new LeavingHostSteps(context, planContext, remainingHosts, hostRemoval.host());
-    if (memberRemoval != null && memberRemoval.isListed() && !removeOptions.dryRun()) {
-      leaveClusters.requireAllServing(
-          memberRemoval, hostRemoval.runs(planContext, MemberRemoval.UNIT));
-    }
-    remainingHosts.requireChangesAccepted();
-    PartitionRebalance partitionRebalance = drain(context, planContext, rest, hostRemoval);
+    LeavingHost leaving = connect(context);
+    ChangeReview review =
+        new ChangeReview(
+            context,
+            reachability == null ? ChangingCommand.REMOVE_HOST : ChangingCommand.REMOVE_DEAD_HOST);
+    review.identify(leaving.reached());
+    List<MemberExit> memberExits = leaving.requireDispensable();
+    RemainingHostSteps remaining = leaving.remaining();
+    RunContext others = remaining.context();
+    PlanContext rest = remaining.planContext();
+    boolean deletesData = removeOptions.dataDeletionConsent() != null;
+    ClusterPlan plan =
+        review
+            .require(rest, hosts -> new Departure(remaining.plan(), leaving.removal(), deletesData))
+            .plan();
+    PartitionRebalance moves = planMoves(others, leaving);
     HostKeyRetirement keys =
-        HostKeyRetirement.ofRemoved(others, planContext, rest, hostRemoval.host());
+        HostKeyRetirement.ofRemoved(others, leaving.reached(), rest, leaving.host());
+    List<String> changes = remaining.announce(plan, removeOptions.dryRun());
+    leaving.announce(removeOptions.dryRun());
     if (removeOptions.dryRun()) {
-      hostCleanup.report(removeOptions.dataDeletionConsent() != null);
       return;
     }
-    requestConsent(context, hostCleanup);
+    review.confirm(
+        removeOptions.consent(),
+        Stream.concat(changes.stream(), Stream.of(leaving.question())).toList());
+    leaving.begin();
     keys.record();
-    if (partitionRebalance != null) {
-      partitionRebalance.run();
-      leaveClusters.requireDrained();
-      leaveClusters.stop(HostRemoval.KAFKA, PartitionMoveSteps.UNIT);
-      leaveClusters.requireStillDrained();
-      context.gateRunner().run(createReassignmentGates(rest).forgetSteps(hostRemoval.host()));
+    if (moves != null) {
+      moves.run();
+      leaving.leaveBrokers();
     }
-    if (memberRemoval != null) {
-      leaveClusters.leaveEnsemble(memberRemoval);
-    }
-    memberExits.forEach(leaveClusters::leave);
-    remainingHosts.finish();
-    hostCleanup.run(false);
-    if (removeOptions.dataDeletionConsent() != null) {
-      leaveClusters.requireLeft(hostRemoval, memberRemoval);
-      hostCleanup.run(true);
-    }
-    context.hostOutcomes().markComplete(removeOptions.host());
-    report(context, hostRemoval, hostCleanup);
+    leaving.leaveEnsemble();
+    memberExits.forEach(leaving::leave);
+    remaining.finish();
+    leaving.finish(memberExits);
+    review.recordRemoval();
     keys.lockOut();
   }
 
-  /** Asks for consent. Nothing has been changed on the host before this. */
-  private void requestConsent(RunContext context, HostCleanup hostCleanup) {
-    hostCleanup.announce(removeOptions.dataDeletionConsent() != null);
+  /** What a removal changes on the hosts that stay, and uninstalls from the one that leaves. */
+  private record Departure(ClusterPlan plan, @Nullable Removal removal, boolean deletesData)
+      implements IntendedChange {}
+
+  private LeavingHost connect(RunContext context) {
     if (removeOptions.dataDeletionConsent() != null) {
-      removeOptions
-          .dataDeletionConsent()
-          .request(context, removeOptions.host(), hostCleanup.places());
+      removeOptions.dataDeletionConsent().requireHostName(removeOptions.host());
     }
-    UserConsent.ask(
-        context, removeOptions.consent(), "Remove " + removeOptions.host() + " from its clusters?");
+    HostRemoval removal =
+        reachability == null
+            ? HostRemoval.of(context.runInputs(), removeOptions.host())
+            : HostRemoval.gone(context.runInputs(), removeOptions.host());
+    refuseLimits(context);
+    if (reachability == null) {
+      return new LiveHost(
+          context, removal, connectAll(context), removeOptions.dataDeletionConsent());
+    }
+    HostGoneCheck.requireSilent(context, reachability, removal.host());
+    removal.requireDispensable(context, null, DeadHost.next(removal));
+    return new DeadHost(context, removal, connectAll(removal.others(context)));
+  }
+
+  private PlanContext connectAll(RunContext context) {
+    Access access = removeOptions.dryRun() ? Access.VERIFY : Access.CHANGE;
+    PlanContext hosts = new Preflight(context).preparePlanContext(access);
+    if (!hosts.facts().keySet().equals(context.runInputs().inventory().hosts().keySet())) {
+      throw new RunAbortedException("some hosts cannot be reached");
+    }
+    return hosts;
+  }
+
+  /** Plans the moves of its partitions; returns null if the host is not a broker. */
+  private @Nullable PartitionRebalance planMoves(RunContext others, LeavingHost leaving) {
+    if (!leaving.host().has(HostRemoval.KAFKA)) {
+      return null;
+    }
+    PartitionRebalance moves =
+        new PartitionRebalance(
+            others, leaving.moveSteps(), removeOptions.bytesPerSecond(), removeOptions.dryRun());
+    moves.drain(createReassignmentGates(leaving.remaining().planContext()).hosts().keySet());
+    return moves;
   }
 
   /** Refuses --limit and --only, because all other members have to change. */
-  static void refuseLimits(RunContext context) {
+  private static void refuseLimits(RunContext context) {
     boolean all =
         context
                 .scope()
@@ -168,40 +184,8 @@ public final class RemoveOperation implements Operation {
     }
   }
 
-  /** Plans the moves of its partitions; returns null if the host is not a broker. */
-  private @Nullable PartitionRebalance drain(
-      RunContext context, PlanContext planContext, PlanContext rest, HostRemoval hostRemoval) {
-    if (!hostRemoval.host().has(HostRemoval.KAFKA)) {
-      return null;
-    }
-    PartitionMoveSteps stay = createReassignmentGates(rest);
-    // If an earlier run has stopped the broker, it holds no partitions any more.
-    PartitionMoveSteps reassignmentGates =
-        hostRemoval.runs(planContext, PartitionMoveSteps.UNIT)
-            ? createReassignmentGates(planContext)
-            : stay;
-    PartitionRebalance partitionRebalance =
-        new PartitionRebalance(
-            context, reassignmentGates, removeOptions.bytesPerSecond(), removeOptions.dryRun());
-    partitionRebalance.drain(stay.hosts().keySet());
-    return partitionRebalance;
-  }
-
   static PartitionMoveSteps createReassignmentGates(PlanContext planContext) {
     return PartitionMoveSteps.of(planContext).orElseThrow(() -> unknown("brokers"));
-  }
-
-  /**
-   * Requires that the ids of the host are known. They identify it to the other members, and
-   * identify its files.
-   */
-  private static void requireKnownIds(PlanContext planContext, HostRemoval hostRemoval) {
-    if (hostRemoval.host().has(HostRemoval.KAFKA)) {
-      PartitionMoveSteps unused = createReassignmentGates(planContext);
-    }
-    if (hostRemoval.host().has(HostRemoval.ZOOKEEPER) && !MemberRemoval.isKnown(planContext)) {
-      throw unknown("ZooKeeper members");
-    }
   }
 
   static InvalidInputException unknown(String what) {
@@ -210,44 +194,5 @@ public final class RemoveOperation implements Operation {
         "an id is neither in the inventory nor on the host's disk",
         "Set the id in the inventory, or run install first. A host whose data was deleted has"
             + " already left its clusters: delete it from the inventory.");
-  }
-
-  private void report(RunContext context, HostRemoval hostRemoval, HostCleanup hostCleanup) {
-    String places = String.join(", ", hostCleanup.places());
-    if (!places.isEmpty()) {
-      note(
-          context,
-          removeOptions.dataDeletionConsent() == null
-              ? "data and logs are still in " + places + "; the users that own them were kept, too"
-              : "data and logs were deleted: " + places);
-    }
-    note(
-        context,
-        hostRemoval.componentsToRemove().stays()
-            ? "now delete the roles "
-                + String.join(", ", hostRemoval.left())
-                + " of "
-                + hostRemoval.name()
-                + " in the inventory: otherwise the next install adds them again; without them,"
-                + " it changes nothing"
-            : "now delete "
-                + hostRemoval.name()
-                + " from the inventory: otherwise the next install adds the host again; without"
-                + " the host, it changes nothing");
-  }
-
-  private void note(RunContext context, String text) {
-    context.runInputs().events().add(new Event.Note(removeOptions.host(), "", text));
-  }
-
-  /** Returns a phase that stops and disables one unit on one host. */
-  static Phase createStopPhase(String component, String host, String unit) {
-    return new Phase(
-        component,
-        "Stop",
-        false,
-        Map.of(host, List.of(new ServiceDisabled(unit))),
-        null,
-        List.of());
   }
 }

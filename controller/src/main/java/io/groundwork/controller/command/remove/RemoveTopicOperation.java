@@ -19,6 +19,9 @@ import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
@@ -50,6 +53,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     if (!planContext.unreachable().isEmpty()) {
       throw new RunAbortedException("some hosts cannot be reached");
     }
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_TOPIC);
+    review.require(planContext, hosts -> new IntendedChange.InCluster(hosts, true));
     Brokers brokers =
         Brokers.of(planContext)
             .filter(ClusterTopics::canBeRead)
@@ -59,7 +64,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       TopicReader reader = ClusterTopics.reader(brokers, context.sessionPool());
       TopicAnswer.Topics topics = reader.locate(List.of(topic));
       if (topics.byName().containsKey(topic)) {
-        remove(context, brokers, reader);
+        remove(context, review, brokers, reader);
       } else {
         reportMissing(context, topics.others());
       }
@@ -102,7 +107,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
             + " does not exist; delete it from kafka.topics, or install creates it");
   }
 
-  private void remove(RunContext context, Brokers brokers, TopicReader reader) throws IOException {
+  private void remove(RunContext context, ChangeReview review, Brokers brokers, TopicReader reader)
+      throws IOException {
     TopicRemoval removal = new TopicRemoval(brokers, topic);
     TopicContents first = measure(reader);
     removal.describe(first, Instant.now()).forEach(line -> note(context, line));
@@ -111,8 +117,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     watch(context);
     requireUnused(context, first, measure(reader));
     if (!dryRun) {
-      UserConsent.ask(
-          context, consent, "The topic " + topic + " and its messages will be deleted for good.");
+      review.confirm(
+          consent, List.of("The topic " + topic + " and its messages will be deleted for good."));
       requireUnused(context, first, measure(reader));
       context.cancellation().throwIfCancelled();
       context.hostOutcomes().markChanged(brokers.queryHost());

@@ -11,10 +11,9 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.report.InvalidInputException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ record HandBackPlan(List<ClusterPlan> plans) {
   static final HandBackPlan NONE = new HandBackPlan(List.of());
 
   /**
-   * Plans the hand-back, and checks that the cluster stays available and has its data.
+   * Plans the hand-back.
    *
    * @param members in the order of the playbook
    */
@@ -53,8 +52,7 @@ record HandBackPlan(List<ClusterPlan> plans) {
           PhaseList phase = new PhaseList(List.of(phase(start(install, component), resources)));
           ClusterPlan plan = new Planner(context).plan(phase, planContext);
           if (plan.hasDrift()) {
-            RestartRisks.requireData(context, plan);
-            RestartRisks.requireAccepted(context, plan);
+
             plans.add(plan);
           }
         });
@@ -96,11 +94,7 @@ record HandBackPlan(List<ClusterPlan> plans) {
 
   /** Applies the plans one after the other. The hosts are not complete afterwards. */
   void apply(RunContext context) {
-    for (ClusterPlan plan : plans) {
-      new PhaseScheduler(context, context.gateRunner(plan.phaseList())).apply(plan);
-      context.hostOutcomes().markIncomplete(plan.planContext().facts().keySet());
-      context.cancellation().throwIfCancelled();
-    }
+    plans.forEach(new StageRunner(context)::apply);
   }
 
   /**

@@ -6,17 +6,21 @@ import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.ResetPlan;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,22 +61,26 @@ public final class ResetOperation implements Operation {
     PlanContext planContext =
         new Preflight(context).preparePlanContext(writes ? Access.REVERT : Access.READ);
     context.cancellation().throwIfCancelled();
-    PhaseList install =
-        PhaseList.installed(
-            context.runInputs(),
+    List<AdoptedMember> members = AdoptedMember.all(context.runInputs(), planContext);
+    HandBackChecks checks = new HandBackChecks(context, planContext, members);
+    boolean handsBack =
+        mayHandBack
+            && members.stream().anyMatch(checks::isSelected)
+            && members.stream().anyMatch(each -> each.isTaken() || each.runsFormerProcess());
+    ChangeReview review =
+        new ChangeReview(context, handsBack ? ChangingCommand.HAND_BACK : ChangingCommand.RESET);
+    Reset reset = review.require(planContext, hosts -> plan(checks, handsBack));
+    HandBackPlan handBack = reset.handBack();
+    List<AdoptedMember> adopted =
+        handBack.isEmpty() ? members : members.stream().map(AdoptedMember::handedBack).toList();
+    ResetPlan resetPlan =
+        ResetPlan.of(
+            context,
             planContext,
-            context.scope().changeableHosts(),
-            context.scope().selectedComponents());
-    PhaseList whole = whole(context, planContext);
-    ResetPreconditions preconditions = new ResetPreconditions(context, planContext);
-    preconditions.requireRevertible(data != null);
-    preconditions.requireNoDependents(whole);
-    List<AdoptedMember> adopted = AdoptedMember.all(context.runInputs(), planContext);
-    HandBackPlan handBack = planHandBack(context, planContext, install, adopted);
-    if (!handBack.isEmpty()) {
-      adopted = adopted.stream().map(AdoptedMember::handedBack).toList();
-    }
-    ResetPlan resetPlan = ResetPlan.of(context, planContext, install, whole, data != null, adopted);
+            reset.install(),
+            whole(context, planContext),
+            data != null,
+            adopted);
     ClusterPlan plan = new Planner(context).plan(resetPlan.phaseList(), planContext);
     resetPlan.leftInPlace().forEach((host, left) -> note(context, host, "left unchanged: ", left));
     plan.itemsByHost()
@@ -85,7 +93,12 @@ public final class ResetOperation implements Operation {
     if (handBack.isEmpty()) {
       plan.markUnchanged(context);
     }
-    if (!writes || (!plan.hasDrift() && handBack.isEmpty())) {
+    if (!writes) {
+      return;
+    }
+    if (!plan.hasDrift() && handBack.isEmpty()) {
+      review.confirm(UserConsent.GIVEN);
+      review.recordRemoval();
       return;
     }
     for (ClusterPlan each : handBack.plans()) {
@@ -97,27 +110,46 @@ public final class ResetOperation implements Operation {
             ? "Reset "
             : "Hand the cluster back to its former installation, and reset ";
     String too = data == null ? "" : " and delete all data and logs";
-    UserConsent.ask(
-        context, consent, first + String.join(", ", plan.itemsByHost().keySet()) + too + "?");
-    context.cancellation().throwIfCancelled();
+    review.confirm(
+        consent, List.of(first + String.join(", ", plan.itemsByHost().keySet()) + too + "?"));
     handBack.apply(context);
-    new PhaseScheduler(context, context.gateRunner(install)).apply(plan);
+    new StageRunner(context, context.gateRunner(reset.install())).finish(plan);
+    review.recordRemoval();
   }
 
-  private HandBackPlan planHandBack(
-      RunContext context, PlanContext planContext, PhaseList install, List<AdoptedMember> adopted) {
-    HandBackChecks checks = new HandBackChecks(context, planContext, adopted);
-    if (!mayHandBack) {
+  /**
+   * What a reset does.
+   *
+   * @param install the phases that it reverts
+   */
+  private record Reset(
+      HandBackPlan handBack, PhaseList install, Removal removal, boolean deletesData)
+      implements IntendedChange {
+    @Override
+    public ClusterPlan plan() {
+      return ClusterPlan.join(removal.planContext(), handBack.plans());
+    }
+  }
+
+  private Reset plan(HandBackChecks checks, boolean handsBack) {
+    RunContext context = checks.context();
+    PlanContext planContext = checks.planContext();
+    Set<String> hosts = context.scope().changeableHosts();
+    Set<String> components = context.scope().selectedComponents();
+    PhaseList install = PhaseList.installed(context.runInputs(), planContext, hosts, components);
+    new ResetPreconditions(context, planContext).requireNoDependents(whole(context, planContext));
+    HandBackPlan handBack = HandBackPlan.NONE;
+    if (handsBack) {
+      checks.requireHandBack();
+      handBack = HandBackPlan.of(context, planContext, install, checks.members());
+    } else if (!mayHandBack) {
       checks.requireUninstall();
-      return HandBackPlan.NONE;
     }
-    boolean isConcerned = adopted.stream().anyMatch(checks::isSelected);
-    if (!isConcerned
-        || adopted.stream().noneMatch(each -> each.isTaken() || each.runsFormerProcess())) {
-      return HandBackPlan.NONE;
-    }
-    checks.requireHandBack();
-    return HandBackPlan.of(context, planContext, install, adopted);
+    return new Reset(
+        handBack,
+        install,
+        new IntendedChange.Removal(planContext, hosts, components),
+        data != null);
   }
 
   private void noteFormerInstallation(RunContext context, AdoptedMember member) {

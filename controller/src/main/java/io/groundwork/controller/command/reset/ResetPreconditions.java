@@ -6,15 +6,12 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -22,10 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -73,41 +67,6 @@ final class ResetPreconditions {
           "Nothing was changed. To remove a host from its cluster, run 'groundwork remove --host"
               + " NAME'. To reset the whole cluster, omit --limit and --only.");
     }
-  }
-
-  /**
-   * Checks that nothing outside of Groundwork still uses what would be removed, and that no data
-   * would be lost.
-   */
-  void requireRevertible(boolean deletesData) {
-    Map<String, String> busy = new TreeMap<>();
-    for (String name : context.scope().changeableHosts()) {
-      Host host = planContext.inventory().hosts().get(name);
-      // A host that cannot be reached is not reset.
-      if (host != null && planContext.facts().containsKey(name)) {
-        busy(host, deletesData).ifPresent(why -> busy.put(name, why));
-      }
-    }
-    busy.forEach(
-        (name, why) ->
-            context
-                .runInputs()
-                .events()
-                .add(
-                    new Event.Failed(
-                        name, "reset refused", why, "Nothing was changed.", ExitCodes.FAILED)));
-    if (!busy.isEmpty()) {
-      throw new RunAbortedException("reset refused");
-    }
-  }
-
-  private Optional<String> busy(Host host, boolean deletesData) {
-    return context.runInputs().components().values().stream()
-        .filter(c -> host.has(c.schema().name()))
-        .filter(c -> context.scope().selectedComponents().contains(c.schema().name()))
-        .map(c -> c.revertBlockedBy(planContext, host, deletesData))
-        .filter(Objects::nonNull)
-        .findFirst();
   }
 
   /** Checks whether a component that stays on a host needs one that is reset. */

@@ -15,7 +15,6 @@ import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.RestartRisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.report.Event;
@@ -117,7 +116,8 @@ public final class KeyRetirement {
       }
       ClusterPlan plan = plan(keys, keys.nextStage());
       if (reason == Reason.RENEWAL) {
-        RestartRisks.requireAccepted(context, plan);
+        context.stopAtError(
+            new PlanEffects(plan, context.sessionPool(), Map.of()).availabilityRisks());
       } else if (isPostponed(reason, risks(plan))) {
         return;
       }

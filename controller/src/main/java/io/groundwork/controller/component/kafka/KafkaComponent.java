@@ -179,6 +179,12 @@ public final class KafkaComponent implements ClusteredComponent {
   }
 
   @Override
+  public @Nullable Integer memberId(PlanContext planContext, Host host) {
+    Integer configured = Broker.settings(host).id();
+    return configured != null ? configured : BrokerId.of(host, planContext.facts(host)).id();
+  }
+
+  @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
     Brokers brokers = Brokers.of(planContext).orElse(null);
     if (brokers == null) {

@@ -163,6 +163,12 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   }
 
   @Override
+  public @Nullable Integer memberId(PlanContext planContext, Host host) {
+    Integer configured = Controllers.settings(host).id();
+    return configured != null ? configured : Controllers.id(host, planContext.facts(host));
+  }
+
+  @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
     Controllers controllers = Controllers.of(planContext).orElse(null);
     if (controllers == null) {

@@ -26,6 +26,7 @@ import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The live checks of brokers or controllers.
@@ -35,21 +36,34 @@ import java.util.Map;
 public record KafkaLiveChecks(PlanContext planContext, String component) implements LiveChecks {
   @Override
   public void checkEdits(NodeQueries nodeQueries, Findings findings) {
-    boolean hasSeparate = !planContext.inventory().with(Controllers.NAME).isEmpty();
-    if (component.equals(hasSeparate ? Controllers.NAME : Broker.NAME)) {
-      Controllers.of(planContext)
-          .ifPresent(all -> new VoterEdits(planContext, all, findings).check(nodeQueries));
-    }
+    voters(findings).ifPresent(voters -> voters.check(nodeQueries));
     if (component.equals(Broker.NAME)) {
       Brokers.of(planContext)
           .ifPresent(
               brokers -> {
                 new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
-                UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
+
                 TopicIdCheck.check(brokers, nodeQueries, findings);
-                new MigrationChecks(planContext, brokers, findings).checkCluster(nodeQueries);
               });
     }
+  }
+
+  @Override
+  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
+    voters(findings).ifPresent(voters -> voters.checkVoters(nodeQueries));
+    Brokers brokers = component.equals(Broker.NAME) ? Brokers.of(planContext).orElse(null) : null;
+    if (brokers != null) {
+      UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
+      new MigrationChecks(planContext, brokers, findings).checkCluster(nodeQueries);
+    }
+  }
+
+  /** Returns the checks of the voters, for the component whose processes vote. */
+  private Optional<VoterEdits> voters(Findings findings) {
+    boolean hasSeparate = !planContext.inventory().with(Controllers.NAME).isEmpty();
+    return component.equals(hasSeparate ? Controllers.NAME : Broker.NAME)
+        ? Controllers.of(planContext).map(all -> new VoterEdits(planContext, all, findings))
+        : Optional.empty();
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.groundwork.controller.component.kubeadm.KubeadmSettings.PackageSource;
 import io.groundwork.controller.component.kubeadm.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.KubernetesClusterSettings.SourceFile;
 import io.groundwork.controller.component.packages.RepositoryValidation;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -242,19 +243,25 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
   }
 
   @Override
-  public @Nullable String revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
+  public @Nullable Refusal revertBlockedBy(
+      PlanContext planContext, Host host, boolean deletesData) {
     KubeNode node = KubeNode.of(planContext, host);
     Optional<KubernetesCluster> cluster = KubernetesCluster.of(planContext);
     if (!node.isMember() && !node.isInterrupted()) {
       return null;
     }
     if (cluster.isEmpty() || ClusterPreflight.isForeign(planContext, cluster.get(), node)) {
-      return "it is a node of a Kubernetes cluster; drain the node and run kubeadm reset on it"
-          + " first";
+      return new Refusal(
+          "reset refused",
+          "it is a node of a Kubernetes cluster",
+          "Nothing was changed. Drain the node and run kubeadm reset on it first.");
     }
     return node.settings().controlPlane() && !deletesData
-        ? "it holds the data of the Kubernetes cluster; to delete them, too, add --delete-data "
-            + planContext.inventory().cluster()
+        ? new Refusal(
+            "reset refused",
+            "it holds the data of the Kubernetes cluster",
+            "Nothing was changed. To delete them, too, add --delete-data "
+                + planContext.inventory().cluster())
         : null;
   }
 

@@ -127,6 +127,12 @@ public final class ZooKeeperComponent implements ClusteredComponent {
   }
 
   @Override
+  public @Nullable Integer memberId(PlanContext planContext, Host host) {
+    MyId id = MyId.of(host, planContext.facts(host));
+    return id.configured() != null ? id.configured() : id.onDisk();
+  }
+
+  @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
     Ensemble ensemble = Ensemble.of(planContext).orElse(null);
     if (ensemble == null) {

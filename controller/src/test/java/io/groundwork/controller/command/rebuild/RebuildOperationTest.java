@@ -20,6 +20,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report.HostStates;
@@ -139,7 +140,12 @@ class RebuildOperationTest {
   @Test
   void anUnknownHostIsAnError() {
     assertThatThrownBy(
-            () -> scenario.run(new RebuildOperation("keeper", null, acceptedLosses, keys)))
+            () ->
+                scenario.run(
+                    new RebuildOperation(
+                        new RebuildOperation.RebuildOptions(
+                            "keeper", null, acceptedLosses, false, UserConsent.GIVEN),
+                        keys)))
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("not found in the inventory");
   }
@@ -318,6 +324,10 @@ class RebuildOperationTest {
   }
 
   private HostStates run(@Nullable String fingerprint) {
-    return scenario.run(new RebuildOperation("c", fingerprint, acceptedLosses, keys));
+    return scenario.run(
+        new RebuildOperation(
+            new RebuildOperation.RebuildOptions(
+                "c", fingerprint, acceptedLosses, false, UserConsent.GIVEN),
+            keys));
   }
 }

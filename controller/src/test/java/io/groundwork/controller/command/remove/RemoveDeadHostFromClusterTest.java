@@ -305,6 +305,6 @@ class RemoveDeadHostFromClusterTest {
     String host = "node" + cluster.hosts().size();
     RemoveOperation.RemoveOptions removeOptions =
         new RemoveOperation.RemoveOptions(host, 1 << 20, dryRun, null, UserConsent.GIVEN);
-    return scenario.run(new RemoveDeadHostOperation(removeOptions, gone -> Optional.empty()));
+    return scenario.run(RemoveOperation.ofDeadHost(removeOptions, gone -> Optional.empty()));
   }
 }

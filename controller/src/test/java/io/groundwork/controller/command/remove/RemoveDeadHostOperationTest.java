@@ -128,6 +128,6 @@ class RemoveDeadHostOperationTest {
   private HostStates run(String host) {
     RemoveOperation.RemoveOptions removeOptions =
         new RemoveOperation.RemoveOptions(host, 1 << 20, false, null, UserConsent.GIVEN);
-    return scenario.run(new RemoveDeadHostOperation(removeOptions, hostReachability));
+    return scenario.run(RemoveOperation.ofDeadHost(removeOptions, hostReachability));
   }
 }

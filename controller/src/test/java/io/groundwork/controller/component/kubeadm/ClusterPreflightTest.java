@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class ClusterPreflightTest {
         .file("/etc/kubernetes/pki/ca.crt", authority);
   }
 
-  private String revertBlockedBy(String host, boolean deletesData) {
+  private Refusal revertBlockedBy(String host, boolean deletesData) {
     return new KubeadmComponent()
         .revertBlockedBy(cluster.planContext(), cluster.host(host), deletesData);
   }
@@ -36,7 +37,7 @@ class ClusterPreflightTest {
         .containsExactly("E w1 same-cluster: w1 is a node of another cluster than cp1");
     join("cp1", "ours");
     assertThat(findings()).hasSize(1);
-    assertThat(revertBlockedBy("w1", true)).contains("drain the node");
+    assertThat(revertBlockedBy("w1", true).next()).contains("Drain the node");
     join("w1", "ours");
     assertThat(findings()).isEmpty();
     assertThat(revertBlockedBy("w1", false)).isNull();
@@ -45,7 +46,7 @@ class ClusterPreflightTest {
   @Test
   void aControlPlaneIsResetOnlyWithItsData() {
     join("cp1", "ours");
-    assertThat(revertBlockedBy("cp1", false)).contains("--delete-data lab");
+    assertThat(revertBlockedBy("cp1", false).next()).contains("--delete-data lab");
     assertThat(revertBlockedBy("cp1", true)).isNull();
   }
 

@@ -153,7 +153,8 @@ class KubeadmComponentTest {
     assertThat(resources("w1")).allMatch(r -> r.startsWith("module ") || r.startsWith("sysctl "));
     assertThat(
             new KubeadmComponent()
-                .revertBlockedBy(cluster.planContext(), cluster.host("w1"), false))
+                .revertBlockedBy(cluster.planContext(), cluster.host("w1"), false)
+                .next())
         .contains("kubeadm reset");
     assertThat(
             new KubeadmComponent()

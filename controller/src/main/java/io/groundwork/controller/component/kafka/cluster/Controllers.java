@@ -194,7 +194,7 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   }
 
   /** Returns the id from the inventory, else the one on the disk; null if neither is known. */
-  private static @Nullable Integer id(Host host, Facts facts) {
+  public static @Nullable Integer id(Host host, Facts facts) {
     if (isCombined(host)) {
       return BrokerId.of(host, facts).id();
     }

@@ -50,10 +50,8 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     List<String> fixed = QuorumLines.staticVoters(planContext);
     if (!fixed.isEmpty()) {
       checkStaticVoters(fixed);
-    } else if (!StorageFormat.isFirstInstallation(planContext)
-        && canElect(nodeQueries)
-        && canBeFound()) {
-      checkVoters(nodeQueries);
+    } else if (!StorageFormat.isFirstInstallation(planContext) && canElect(nodeQueries)) {
+      checkFound();
     }
   }
 
@@ -123,8 +121,8 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     return false;
   }
 
-  /** Reports running brokers that would find no controller any more; true if there are none. */
-  private boolean canBeFound() {
+  /** Reports running brokers that would find no controller any more. */
+  private void checkFound() {
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       RunningProcess broker = RunningProcess.ofBroker(planContext.facts(host));
       List<ServiceAddress> known =
@@ -143,10 +141,9 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
             controllers.all().size() == 1
                 ? "Run groundwork stop, then groundwork install."
                 : "Keep the former address and port for one controller, in its host's block, and run install. Then change that one, and run install again. If all have changed already, run systemctl stop kafka on the brokers' hosts first.");
-        return false;
+        return;
       }
     }
-    return true;
   }
 
   /** Either port counts, because a change of the encryption takes steps of its own. */
@@ -198,8 +195,10 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
   }
 
   /** Refuses an inventory that has lost a voter: its host, its role, or its id. */
-  private void checkVoters(NodeQueries nodeQueries) {
-    if (controllers.reachable().stream().noneMatch(each -> each.process().isListening())) {
+  public void checkVoters(NodeQueries nodeQueries) {
+    if (!QuorumLines.staticVoters(planContext).isEmpty()
+        || StorageFormat.isFirstInstallation(planContext)
+        || controllers.reachable().stream().noneMatch(each -> each.process().isListening())) {
       return;
     }
     NodeQuery.ReadOnly query = controllers.quorum(QUORUM_MILLIS);

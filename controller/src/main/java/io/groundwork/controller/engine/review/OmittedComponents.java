@@ -1,10 +1,13 @@
-package io.groundwork.controller.engine;
+package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.controller.component.Component;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
+import io.groundwork.controller.engine.PhaseList;
+import io.groundwork.controller.engine.Planner;
+import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -17,21 +20,17 @@ import java.util.TreeSet;
  * Refuses a plan whose services could not start, because {@code --only} leaves out a component with
  * programs that they need, such as the JDK. Other drift of omitted components does not stop a run.
  */
-public final class OmittedComponents {
+final class OmittedComponents {
   private final RunContext context;
   private final ClusterPlan plan;
 
-  public OmittedComponents(RunContext context, ClusterPlan plan) {
+  OmittedComponents(RunContext context, ClusterPlan plan) {
     this.context = context;
     this.plan = plan;
   }
 
-  /**
-   * Checks the hosts that would change. Asks them nothing if no needed component is left out.
-   *
-   * @throws RunAbortedException if a host lacks such a program; all of them have been reported
-   */
-  public void requireInstalled() {
+  /** Checks the hosts that would change. Asks them nothing if no needed component is left out. */
+  List<Finding> findings() {
     List<Host> hosts =
         plan.planContext().inventory().hosts().values().stream()
             .filter(host -> plan.hasDrift(host.name()))
@@ -39,7 +38,7 @@ public final class OmittedComponents {
     Set<String> omitted = new TreeSet<>();
     hosts.forEach(host -> omitted.addAll(omittedNeeds(host)));
     if (omitted.isEmpty()) {
-      return;
+      return List.of();
     }
     ClusterPlan omittedPlan = planOf(omitted);
     List<Finding> findings = new ArrayList<>();
@@ -50,10 +49,7 @@ public final class OmittedComponents {
         findings.add(finding(host, missing, omitted));
       }
     }
-    findings.forEach(context.runInputs().events()::add);
-    if (!findings.isEmpty()) {
-      throw new RunAbortedException("needed components are left out");
-    }
+    return findings;
   }
 
   /** Returns the components that are not selected, but that the selected ones need on a host. */

@@ -1,0 +1,248 @@
+package io.groundwork.controller.command.remove;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service.ServiceDisabled;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.MemberExit;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.zookeeper.MemberRemoval;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A host that leaves its clusters while it serves. */
+final class LiveHost implements LeavingHost {
+  private static final String ANOTHER =
+      "First add another host with the same role and run install, then remove this one.";
+
+  private final RunContext context;
+  private final HostRemoval hostRemoval;
+  private final PlanContext planContext;
+  private final RemainingHostSteps others;
+  private final @Nullable DataDeletionConsent deletion;
+  private @Nullable MemberRemoval memberRemoval;
+
+  /**
+   * @param planContext the plan context of all hosts
+   * @param deletion null to keep the data
+   */
+  LiveHost(
+      RunContext context,
+      HostRemoval hostRemoval,
+      PlanContext planContext,
+      @Nullable DataDeletionConsent deletion) {
+    this.context = context;
+    this.hostRemoval = hostRemoval;
+    this.planContext = planContext;
+    this.others =
+        new RemainingHostSteps(
+            hostRemoval.others(context), hostRemoval.remaining(planContext), hostRemoval.name());
+    this.deletion = deletion;
+  }
+
+  @Override
+  public Host host() {
+    return hostRemoval.host();
+  }
+
+  @Override
+  public PlanContext reached() {
+    return planContext;
+  }
+
+  @Override
+  public RemainingHostSteps remaining() {
+    return others;
+  }
+
+  /** The host's ids identify it to the other members, and identify its files. */
+  @Override
+  public List<MemberExit> requireDispensable() {
+    if (host().has(HostRemoval.KAFKA)) {
+      PartitionMoveSteps unused = RemoveOperation.createReassignmentGates(planContext);
+    }
+    if (host().has(HostRemoval.ZOOKEEPER)) {
+      if (!MemberRemoval.isKnown(planContext)) {
+        throw RemoveOperation.unknown("ZooKeeper members");
+      }
+      memberRemoval = MemberRemoval.of(planContext, hostRemoval.name());
+    }
+    hostRemoval.requireDispensable(
+        context, memberRemoval == null ? null : memberRemoval.refusal(), ANOTHER);
+    List<MemberExit> exits =
+        hostRemoval.memberExits(context, planContext, others.planContext(), ANOTHER);
+    if (deletion != null) {
+      cleanup().requireSeparateDirectories();
+    }
+    return exits;
+  }
+
+  /** If an earlier run has stopped the broker, it holds no partitions any more. */
+  @Override
+  public PartitionMoveSteps moveSteps() {
+    return RemoveOperation.createReassignmentGates(
+        hostRemoval.runs(planContext, PartitionMoveSteps.UNIT)
+            ? planContext
+            : others.planContext());
+  }
+
+  @Override
+  public IntendedChange.Removal removal() {
+    return new IntendedChange.Removal(
+        planContext, Set.of(hostRemoval.name()), hostRemoval.componentsToRemove().components());
+  }
+
+  @Override
+  public void announce(boolean dryRun) {
+    if (dryRun) {
+      cleanup().report(deletion != null);
+    } else {
+      cleanup().announce(deletion != null);
+    }
+  }
+
+  @Override
+  public String question() {
+    if (deletion != null) {
+      deletion.request(context, hostRemoval.name(), cleanup().places());
+    }
+    return "Remove " + hostRemoval.name() + " from its clusters?";
+  }
+
+  /** All members of the ensemble must be healthy, also this one while the others still list it. */
+  @Override
+  public void begin() {
+    if (memberRemoval != null && memberRemoval.isListed()) {
+      if (!hostRemoval.runs(planContext, MemberRemoval.UNIT)) {
+        apply(memberRemoval.start());
+      }
+      context.gateRunner().withShortTimeouts().requireOpen(memberRemoval.allServingGates());
+    }
+  }
+
+  /** A topic that was created during the moves may have placed a partition on the broker. */
+  @Override
+  public void leaveBrokers() {
+    others.requireNoPartitionsOnLeavingHost(
+        "its partitions were being moved; its broker is still running",
+        "Run this command again to move them, too.");
+    stop(HostRemoval.KAFKA, PartitionMoveSteps.UNIT);
+    requireStillDrained();
+    context
+        .gateRunner()
+        .run(RemoveOperation.createReassignmentGates(others.planContext()).forgetSteps(host()));
+  }
+
+  /** So may one that was created between the last check and the stop. */
+  private void requireStillDrained() {
+    others.requireNoPartitionsOnLeavingHost(
+        "the host was being removed; its broker has stopped",
+        "Run install, which starts the broker, then run this command again.");
+  }
+
+  /** Removes the host from the member list of the others, then stops its ZooKeeper. */
+  @Override
+  public void leaveEnsemble() {
+    MemberRemoval member = memberRemoval;
+    if (member == null) {
+      return;
+    }
+    if (member.isListed()) {
+      if (member.leads().check(context.sessionPool()) instanceof Verdict.Pass) {
+        // Moving partitions can take hours, so the health of the other members is checked again
+        // before their leader stops.
+        context.gateRunner().requireOpen(member.allServingGates());
+        stop(HostRemoval.ZOOKEEPER, MemberRemoval.UNIT);
+        context.gateRunner().requireOpen(List.of(member.othersLead()));
+        apply(member.start());
+        context.gateRunner().requireOpen(member.allServingGates());
+      }
+      others.removeFromEnsemble();
+    }
+    stop(HostRemoval.ZOOKEEPER, MemberRemoval.UNIT);
+  }
+
+  @Override
+  public void leave(MemberExit memberExit) {
+    others.remove(memberExit);
+    if (!memberExit.unit().isEmpty()) {
+      stop(memberExit.component(), memberExit.unit());
+    }
+  }
+
+  @Override
+  public void finish(List<MemberExit> memberExits) {
+    HostCleanup cleanup = cleanup();
+    cleanup.run(false);
+    if (deletion != null) {
+      requireLeft();
+      cleanup.run(true);
+    }
+    context.hostOutcomes().markComplete(hostRemoval.name());
+    report(cleanup);
+  }
+
+  /** Checks that the clusters no longer know the host, immediately before its data are deleted. */
+  private void requireLeft() {
+    List<Gate> gates = new ArrayList<>();
+    if (host().has(HostRemoval.KAFKA)) {
+      requireStillDrained();
+      if (context.runInputs().components().get(HostRemoval.KAFKA)
+          instanceof ClusteredComponent kafka) {
+        gates.addAll(kafka.stoppedGates(planContext, Set.of(hostRemoval.name())));
+      }
+    }
+    if (memberRemoval != null) {
+      gates.add(memberRemoval.othersLead());
+      gates.add(memberRemoval.removedGate());
+    }
+    context.gateRunner().requireOpen(gates);
+  }
+
+  private void report(HostCleanup hostCleanup) {
+    String places = String.join(", ", hostCleanup.places());
+    if (!places.isEmpty()) {
+      others.note(
+          deletion == null
+              ? "data and logs are still in " + places + "; the users that own them were kept, too"
+              : "data and logs were deleted: " + places);
+    }
+    others.note(
+        hostRemoval.componentsToRemove().stays()
+            ? "now delete the roles "
+                + String.join(", ", hostRemoval.left())
+                + " of "
+                + hostRemoval.name()
+                + " in the inventory: otherwise the next install adds them again; without them,"
+                + " it changes nothing"
+            : "now delete "
+                + hostRemoval.name()
+                + " from the inventory: otherwise the next install adds the host again; without"
+                + " the host, it changes nothing");
+  }
+
+  private HostCleanup cleanup() {
+    return new HostCleanup(context, hostRemoval, planContext);
+  }
+
+  /** Stops a unit of the host and disables it, so that it does not start at boot. */
+  private void stop(String component, String unit) {
+    Map<String, List<Resource>> work =
+        Map.of(hostRemoval.name(), List.of(new ServiceDisabled(unit)));
+    apply(List.of(new Phase(component, "Stop", false, work, null, List.of())));
+  }
+
+  private void apply(List<Phase> phases) {
+    new StageRunner(context).applyIfDrifted(planContext, phases);
+  }
+}

@@ -1,0 +1,212 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.ClockCorrect;
+import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingTakeovers;
+import io.groundwork.controller.engine.PlanEffects;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ReviewCheck.Round;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs every {@link ReviewCheck} on what a command is about to do, reports the findings, and asks
+ * for consent once, with all that the change costs. A run that holds locks cannot change anything
+ * before {@link #confirm}: the {@link SessionPool} refuses that.
+ */
+public final class ChangeReview {
+  /** The commands after which the inventory describes what is on the hosts of their plan. */
+  private static final Set<ChangingCommand> APPLYING_INVENTORY =
+      EnumSet.of(
+          ChangingCommand.INSTALL,
+          ChangingCommand.REMOVE_HOST,
+          ChangingCommand.REMOVE_DEAD_HOST,
+          ChangingCommand.REBUILD);
+
+  private final RunContext context;
+  private final ChangingCommand command;
+  private final ClusterRecords records;
+  private final Set<String> identified = new HashSet<>();
+  private final Set<String> losses = new LinkedHashSet<>();
+  private @Nullable IntendedChange passed;
+
+  public ChangeReview(RunContext context, ChangingCommand command) {
+    this(context, command, null);
+  }
+
+  /**
+   * @param formerName the cluster's former name, if the user confirms that it was renamed
+   */
+  public ChangeReview(RunContext context, ChangingCommand command, @Nullable String formerName) {
+    this.context = context;
+    this.command = command;
+    this.records = new ClusterRecords(context, formerName);
+  }
+
+  /**
+   * Confirms that these are the inventory's machines. {@link #require} does so, too; a command
+   * calls this for hosts that it takes out of the inventory before it plans.
+   *
+   * @throws RunAbortedException if they are not; the findings have been reported
+   */
+  public void identify(PlanContext hosts) {
+    if (identified.addAll(hosts.facts().keySet())) {
+      stopAtError(Round.IDENTITY, hosts);
+    }
+  }
+
+  /**
+   * Checks the hosts, lets the command plan, and checks what it intends.
+   *
+   * @param planner changes nothing
+   * @throws RunAbortedException if there is an error; the findings have been reported
+   */
+  public <C extends IntendedChange> C require(PlanContext hosts, Function<PlanContext, C> planner) {
+    C change = show(hosts, planner);
+    if (passed == null) {
+      throw new RunAbortedException("the review has found errors");
+    }
+    return change;
+  }
+
+  /** Does the same, but returns a plan that is refused, too, so that it can be shown. */
+  public <C extends IntendedChange> C show(PlanContext hosts, Function<PlanContext, C> planner) {
+    passed = null;
+    losses.clear();
+    identify(hosts);
+    stopAtError(Round.HOSTS, hosts);
+    C change = planner.apply(hosts);
+    boolean passes = report(change.ownFindings());
+    for (ReviewCheck check : checks(Round.PLAN)) {
+      boolean isMet = report(run(check, change));
+      passes &= isMet;
+      if (!isMet && check == ReviewCheck.DATA) {
+        // The later checks would advise an install, which cannot bring data back.
+        break;
+      }
+    }
+    passed = passes ? change : null;
+    return change;
+  }
+
+  /** Allows the change. Asks only if the review has found something that needs consent. */
+  public void confirm(UserConsent consent) {
+    confirm(consent, List.of());
+  }
+
+  /**
+   * Asks for consent, and allows the change.
+   *
+   * @param question sentences; those of the review stand before them
+   * @throws RunAbortedException if the user does not agree
+   */
+  public void confirm(UserConsent consent, List<String> question) {
+    IntendedChange change = passed;
+    if (change == null) {
+      throw new IllegalStateException("the change has not passed the review");
+    }
+    List<String> sentences = new ArrayList<>(records.question());
+    sentences.addAll(losses);
+    sentences.addAll(question);
+    if (!sentences.isEmpty()) {
+      UserConsent.ask(context, consent, String.join(" ", sentences));
+    }
+    context.cancellation().throwIfCancelled();
+    context.sessionPool().allowChanges();
+    if (APPLYING_INVENTORY.contains(command)) {
+      records.write(change.plan());
+    }
+  }
+
+  /** Updates the hosts' records of their cluster, once the removal has been carried out. */
+  public void recordRemoval() {
+    IntendedChange change = Objects.requireNonNull(passed);
+    IntendedChange.Removal removal = change.removal();
+    if (removal != null) {
+      records.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);
+    }
+  }
+
+  private void stopAtError(Round round, PlanContext hosts) {
+    for (ReviewCheck check : checks(round)) {
+      if (!report(run(check, new IntendedChange.InCluster(hosts, false)))) {
+        throw new RunAbortedException("the review has found errors");
+      }
+    }
+  }
+
+  private List<ReviewCheck> checks(Round round) {
+    return Stream.of(ReviewCheck.values())
+        .filter(check -> check.round == round && Exemptions.reason(command, check).isEmpty())
+        .toList();
+  }
+
+  private List<? extends Event> run(ReviewCheck check, IntendedChange change) {
+    context.cancellation().throwIfCancelled();
+    if (check.round == Round.PLAN
+        && change.isEmpty()
+        && change.removal() == null
+        && !change.deletesData()) {
+      return List.of();
+    }
+    ClusterPlan plan = change.plan();
+    PlanContext hosts = plan.planContext();
+    RunContext own = context.withInventory(hosts.inventory());
+    ComponentChecks components = new ComponentChecks(own);
+    return switch (check) {
+      case MACHINE -> new MachineIdentity(own).check(hosts);
+      case CLUSTER -> records.check(hosts);
+      case TAKEOVER_BEGUN ->
+          PendingTakeovers.hasBegun(hosts) ? List.of() : PendingTakeovers.refusals(hosts);
+      case TAKEOVER_FINISHED ->
+          PendingTakeovers.hasBegun(hosts) ? PendingTakeovers.refusals(hosts) : List.of();
+      case FORMER_MEMBERS -> components.formerMembers(hosts);
+      case REQUIREMENTS -> components.requirements(hosts);
+      case EDITS -> components.edits(hosts);
+      case MEMBERS -> components.members(hosts);
+      case STAGES -> new MigrationSteps(own, hosts).refusals();
+      case REMOVAL -> components.removal(change);
+      case TAKEOVERS -> PendingTakeovers.check(own, plan);
+      case DATA -> change.membersWithoutData(context.sessionPool());
+      case FILES -> ChangedFiles.findings(change.inventoryPlan());
+      case CHANGES -> components.changes(plan, losses);
+      case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
+      case START -> components.start(change.inventoryPlan());
+      case CONDITIONS -> components.conditions(hosts, false);
+      case AVAILABILITY -> availability(change);
+      case CLOCKS -> ClockCorrect.afterReboots(own, plan);
+      case DELETION ->
+          change.deletesData() || !losses.isEmpty() ? records.checkDeletion() : List.of();
+    };
+  }
+
+  /** Also refuses restarts that would fail halfway, because members of the cluster are missing. */
+  private List<Finding> availability(IntendedChange change) {
+    ClusterPlan plan = change.plan();
+    List<Finding> risks = new ArrayList<>(change.availabilityRisks(context.sessionPool()));
+    if (!plan.planContext().unreachable().isEmpty()
+        && risks.stream().noneMatch(RunContext::isError)) {
+      risks.addAll(new PlanEffects(plan, context.sessionPool(), Map.of()).refusedRestarts());
+    }
+    return risks;
+  }
+
+  private boolean report(List<? extends Event> findings) {
+    return context.report(findings);
+  }
+}

@@ -1,0 +1,56 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.ProgramFile;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.ClusterPlan.Item;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Level;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Refuses to start services whose files differ from the inventory: no plan has shown them. */
+final class ChangedFiles {
+  private ChangedFiles() {}
+
+  static List<Event> findings(ClusterPlan plan) {
+    List<Event> findings = new ArrayList<>();
+    plan.itemsByHost()
+        .forEach(
+            (host, items) ->
+                items.stream()
+                    .filter(item -> differs(item, items))
+                    .forEach(item -> findings.add(finding(host, item))));
+    return findings;
+  }
+
+  private static boolean differs(Item item, List<Item> all) {
+    if (item.resource() instanceof Service service) {
+      // A changed file is reported by itself, so the service is not reported again.
+      boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
+      return item.observation().error() != null
+          || (item.observation().drift().has("restart") && !told);
+    }
+    Phase phase = item.hostPhase().phase();
+    boolean read =
+        phase.waitsForRestart()
+            || phase.rollingRestartPolicy() != null
+            || item.resource() instanceof Archive
+            || item.resource() instanceof ProgramFile;
+    return read && item.hasDrift();
+  }
+
+  private static Event finding(String host, Item item) {
+    return new Event.Finding(
+        host,
+        item.hostPhase().phase().component() + "-files",
+        Level.ERROR,
+        item.resource().id() + " differs from the inventory",
+        "a start would apply changes that no plan has shown",
+        "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"
+            + " need it.",
+        false);
+  }
+}

@@ -1,0 +1,20 @@
+package io.groundwork.controller.engine.review;
+
+/** The commands that change hosts or clusters. A dry run is reviewed like its command. */
+public enum ChangingCommand {
+  /** Also {@code plan}. */
+  INSTALL,
+  RESTART,
+  START,
+  STOP,
+  REBOOT,
+  REBALANCE,
+  REMOVE_HOST,
+  /** {@code remove --host --gone}. */
+  REMOVE_DEAD_HOST,
+  REMOVE_TOPIC,
+  REBUILD,
+  RESET,
+  /** A {@code reset} that hands an adopted cluster back. */
+  HAND_BACK
+}

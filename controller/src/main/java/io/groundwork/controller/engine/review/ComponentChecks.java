@@ -1,0 +1,213 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.GatherConditions;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.TakeoverChecks;
+import io.groundwork.controller.preflight.NodeConditions;
+import io.groundwork.controller.preflight.PreflightChecks;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks all components for their findings. Commands that change something get them through {@link
+ * ChangeReview}; only {@code check} and {@code verify} pick single ones.
+ */
+public record ComponentChecks(RunContext context) {
+  /** Reports whether the machines are the cluster's and fit the inventory; true if they do. */
+  public boolean reportMachines(PlanContext hosts) {
+    // In this order, because after an error the advice of the later checks would mislead.
+    return context.report(new ClusterRecords(context, null).check(hosts))
+        && context.report(formerMembers(hosts))
+        && context.report(requirements(hosts));
+  }
+
+  /** Checks the processes of former installations. */
+  List<Finding> formerMembers(PlanContext hosts) {
+    return new TakeoverChecks(context, hosts).check().all();
+  }
+
+  /** Checks the inventory against the facts of the machines. */
+  List<Finding> requirements(PlanContext hosts) {
+    Findings findings = new Findings(this::isFixedByInstall);
+    for (Component component : components()) {
+      if (!hosts.hostsWith(component.schema().name()).isEmpty()) {
+        component.preflight(hosts, findings);
+      }
+    }
+    return findings.all();
+  }
+
+  /** Finds the edits of the inventory that the running clusters cannot follow. */
+  public List<Finding> edits(PlanContext hosts) {
+    return live(hosts, (checks, found) -> checks.checkEdits(context.sessionPool(), found));
+  }
+
+  /** Finds members that the inventory lacks, or that are not ready for a migration. */
+  public List<Finding> members(PlanContext hosts) {
+    return live(hosts, (checks, found) -> checks.checkMembers(context.sessionPool(), found));
+  }
+
+  private List<Finding> live(PlanContext hosts, BiConsumer<LiveChecks, Findings> check) {
+    List<Consumer<Findings>> checks = new ArrayList<>();
+    for (Component component : components()) {
+      if (isSelected(component) && !hosts.hostsWith(component.schema().name()).isEmpty()) {
+        LiveChecks own = component.liveChecks(hosts);
+        if (own != LiveChecks.NONE) {
+          checks.add(found -> check.accept(own, found));
+        }
+      }
+    }
+    return inScope(run(checks));
+  }
+
+  /**
+   * Finds what the changes of a plan would cost.
+   *
+   * @param losses receives the sentences for the question
+   */
+  List<Finding> changes(ClusterPlan plan, Collection<String> losses) {
+    List<Consumer<Findings>> checks = new ArrayList<>();
+    for (Component component : components()) {
+      Map<Resource, Drift> drifted = plan.drifted(component.schema().name());
+      if (!drifted.isEmpty()) {
+        LiveChecks own = component.liveChecks(plan.planContext());
+        checks.add(found -> own.checkChanges(drifted, context.sessionPool(), found));
+      }
+    }
+    List<Findings> all = run(checks);
+    all.forEach(each -> losses.addAll(each.losses()));
+    return inScope(all);
+  }
+
+  /** Finds the services that would not start after a plan, and the files that it deletes. */
+  public List<Finding> start(ClusterPlan plan) {
+    List<Consumer<Findings>> checks = new ArrayList<>();
+    for (Component component : components()) {
+      for (Host host : plan.planContext().hostsWith(component.schema().name())) {
+        List<String> deleted = DeletedFiles.on(plan, host.name());
+        // Two components may run from the same files.
+        boolean isAffected = isSelected(component) || !deleted.isEmpty();
+        LiveChecks own = component.liveChecks(plan.planContext());
+        if (isAffected
+            && isInScope(host.name())
+            && own != LiveChecks.NONE
+            && !plan.bringsPrograms(host.name(), deleted)) {
+          checks.add(found -> own.checkStart(host, deleted, context.sessionPool(), found));
+        }
+      }
+    }
+    return Stream.concat(inScope(run(checks)).stream(), DeletedFiles.findings(plan).stream())
+        .toList();
+  }
+
+  /**
+   * Runs the slow checks: the conditions of the machines, then the packages, modules and images
+   * that they must get.
+   *
+   * @param measuresDisks whether to write to the data disks to measure their speed
+   */
+  public List<Finding> conditions(PlanContext hosts, boolean measuresDisks) {
+    NodeConditions conditions =
+        new GatherConditions(context, measuresDisks).gatherConditions(hosts);
+    Findings findings = new Findings(this::isFixedByInstall);
+    PreflightChecks.check(hosts, conditions, components(), findings);
+    List<Consumer<Findings>> checks = new ArrayList<>();
+    for (Component component : components()) {
+      for (Host host : hosts.hostsWith(component.schema().name())) {
+        if (isSelected(component) && isInScope(host.name())) {
+          checks.add(
+              found -> component.preflightSources(hosts, host, context.sessionPool(), found));
+        }
+      }
+    }
+    inScope(run(checks)).forEach(findings::add);
+    return findings.all();
+  }
+
+  /** Finds the hosts where something else uses what is uninstalled, or where data would be lost. */
+  List<Event.Failed> removal(IntendedChange change) {
+    IntendedChange.Removal removal = Objects.requireNonNull(change.removal());
+    PlanContext hosts = removal.planContext();
+    List<Event.Failed> refusals = new ArrayList<>();
+    for (Component component : components()) {
+      String name = component.schema().name();
+      for (Host host : hosts.hostsWith(name)) {
+        Refusal refusal =
+            removal.components().contains(name) && removal.hosts().contains(host.name())
+                ? component.revertBlockedBy(hosts, host, change.deletesData())
+                : null;
+        if (refusal != null) {
+          refusals.add(refusal.failure(host.name()));
+        }
+      }
+    }
+    return refusals;
+  }
+
+  /** Runs the checks at the same time, each with findings of its own. */
+  private List<Findings> run(List<Consumer<Findings>> checks) {
+    List<CompletableFuture<Findings>> running = new ArrayList<>();
+    for (Consumer<Findings> check : checks) {
+      running.add(
+          context
+              .executor()
+              .start(
+                  () -> {
+                    Findings findings = new Findings();
+                    check.accept(findings);
+                    return findings;
+                  }));
+    }
+    return HostExecutor.awaitAll(running);
+  }
+
+  private List<Finding> inScope(List<Findings> all) {
+    return all.stream()
+        .flatMap(each -> each.all().stream())
+        .filter(finding -> isInScope(finding.host()))
+        .distinct()
+        .toList();
+  }
+
+  private boolean isFixedByInstall(String name, String check) {
+    Inventory inventory = context.runInputs().inventory();
+    Host host = inventory.hosts().get(name);
+    return host != null
+        && components().stream()
+            .anyMatch(
+                c -> host.has(c.schema().name()) && c.requirements(inventory, host).isFixed(check));
+  }
+
+  private Collection<Component> components() {
+    return context.runInputs().components().values();
+  }
+
+  private boolean isSelected(Component component) {
+    return context.scope().selectedComponents().contains(component.schema().name());
+  }
+
+  private boolean isInScope(@Nullable String host) {
+    return host == null || context.scope().changeableHosts().contains(host);
+  }
+}

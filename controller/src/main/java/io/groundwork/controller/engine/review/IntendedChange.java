@@ -1,0 +1,66 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.PlanEffects;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a command is about to do. The command describes it; {@link ChangeReview} judges it. */
+public interface IntendedChange {
+  /** Returns the resources that the command applies to hosts that serve afterwards. */
+  ClusterPlan plan();
+
+  /** Returns how the hosts differ from the inventory, if {@link #plan} has only their services. */
+  default ClusterPlan inventoryPlan() {
+    return plan();
+  }
+
+  /** Checks whether there is nothing to do. The checks that take time are skipped then. */
+  default boolean isEmpty() {
+    return !plan().hasDrift() && !inventoryPlan().hasDrift();
+  }
+
+  /** Returns the members that would start without their data, after the command's preparations. */
+  default List<Finding> membersWithoutData(NodeQueries nodeQueries) {
+    return new PlanEffects(inventoryPlan(), nodeQueries, Map.of()).membersWithoutData();
+  }
+
+  /** Returns what the restarts would interrupt, after the command's preparations. */
+  default List<Finding> availabilityRisks(NodeQueries nodeQueries) {
+    return new PlanEffects(plan(), nodeQueries, Map.of()).availabilityRisks();
+  }
+
+  /** Returns the findings about work that only this command does, such as a reboot. */
+  default List<Finding> ownFindings() {
+    return List.of();
+  }
+
+  /** Returns what the command uninstalls; null if nothing. */
+  default @Nullable Removal removal() {
+    return null;
+  }
+
+  /** Checks whether the user has asked to delete data. */
+  default boolean deletesData() {
+    return false;
+  }
+
+  /** Components that are uninstalled from hosts of a plan context. */
+  record Removal(PlanContext planContext, Set<String> hosts, Set<String> components) {}
+
+  /** A change of services alone. */
+  record OfServices(ClusterPlan plan, ClusterPlan inventoryPlan) implements IntendedChange {}
+
+  /** A change through a cluster's own protocol, which touches no file and no service. */
+  record InCluster(PlanContext planContext, boolean deletesData) implements IntendedChange {
+    @Override
+    public ClusterPlan plan() {
+      return ClusterPlan.join(planContext, List.of());
+    }
+  }
+}

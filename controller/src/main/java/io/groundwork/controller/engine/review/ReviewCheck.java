@@ -1,0 +1,63 @@
+package io.groundwork.controller.engine.review;
+
+/** The checks of the review, in their order. {@link Exemptions} says who may skip one. */
+public enum ReviewCheck {
+  /** SSH has reached the machine that the inventory names. */
+  MACHINE(Round.IDENTITY),
+  /** The machine belongs to the inventory's cluster. */
+  CLUSTER(Round.IDENTITY),
+  /** No adopted cluster is still run by its former installation alone. */
+  TAKEOVER_BEGUN(Round.IDENTITY),
+  /** No take-over has stopped halfway. */
+  TAKEOVER_FINISHED(Round.IDENTITY),
+
+  /** The processes of a former installation can be taken over, and have not come back. */
+  FORMER_MEMBERS(Round.HOSTS),
+  /** The machines fit the inventory: ids, ports, memory, disks. */
+  REQUIREMENTS(Round.HOSTS),
+  /** The running clusters can follow the edits of the inventory. */
+  EDITS(Round.HOSTS),
+  /** The clusters have no members that the inventory lacks, and are ready for a migration. */
+  MEMBERS(Round.HOSTS),
+  /** No change of several stages is pending. */
+  STAGES(Round.HOSTS),
+
+  /** Nothing depends on what is uninstalled. */
+  REMOVAL(Round.PLAN),
+  /** The nodes can carry out their take-overs. */
+  TAKEOVERS(Round.PLAN),
+  /** No member starts without the data that the others rely on. */
+  DATA(Round.PLAN),
+  /** No service starts with files that differ from the inventory. */
+  FILES(Round.PLAN),
+  /** The components accept what the changes cost, such as messages. */
+  CHANGES(Round.PLAN),
+  /** {@code --only} leaves out no program that a service needs. */
+  NEEDED_COMPONENTS(Round.PLAN),
+  /** The services find their classes when they start. */
+  START(Round.PLAN),
+  /** Names, clocks and connections work, and the hosts can get their packages. */
+  CONDITIONS(Round.PLAN),
+  /** The restarts interrupt nothing, or the inventory accepts it. */
+  AVAILABILITY(Round.PLAN),
+  /** A machine in an unfinished round of reboots has the right time. */
+  CLOCKS(Round.PLAN),
+  /** Data are deleted only under the name that the hosts have recorded. */
+  DELETION(Round.PLAN);
+
+  /** What a check looks at. */
+  enum Round {
+    /** Whose machines SSH has reached. After an error here, all other advice would mislead. */
+    IDENTITY,
+    /** The facts and the running clusters. After an error here, nothing can be planned. */
+    HOSTS,
+    /** What the command is about to do. */
+    PLAN
+  }
+
+  final Round round;
+
+  ReviewCheck(Round round) {
+    this.round = round;
+  }
+}
