@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
@@ -9,7 +8,6 @@ import io.groundwork.controller.component.Stage.Task;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.session.SessionException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,7 +147,12 @@ public final class MaintenanceRunner {
     if (host == null) {
       apply(plan);
     } else {
-      applyDrained(plan, host, gateRunner);
+      DrainRunner.around(
+          new ComponentHooks(context, planContext),
+          gateRunner,
+          host,
+          plan.hasDrift(),
+          () -> apply(plan));
     }
   }
 
@@ -161,37 +164,6 @@ public final class MaintenanceRunner {
       context.hostOutcomes().markIncomplete(planContext.facts().keySet());
     }
     context.cancellation().throwIfCancelled();
-  }
-
-  /** Without drift, only the end of an interrupted drain is left to do. */
-  private void applyDrained(ClusterPlan plan, String host, GateRunner gateRunner) {
-    ComponentHooks hooks = new ComponentHooks(context, planContext);
-    List<HostDrain> drains = hooks.drains(host);
-    if (plan.hasDrift()) {
-      gateRunner.requireOpen(hooks.gatesBefore(host));
-    }
-    boolean isDrained = true;
-    try {
-      if (plan.hasDrift() && !drains.stream().allMatch(each -> gateRunner.attempt(each.begin()))) {
-        isDrained = !drains.stream().allMatch(each -> gateRunner.attempt(each.cancel()));
-        throw context.refuse(
-            host,
-            "maintenance stopped",
-            "it could not be drained",
-            "Fix what keeps its pods from moving, then run the same command again.");
-      }
-      apply(plan);
-      for (HostDrain drain : drains) {
-        gateRunner.requireOpen(drain.gatesAfter());
-        gateRunner.run(List.of(drain.end()));
-      }
-    } catch (RunAbortedException | SessionException e) {
-      if (isDrained) {
-        String text = "not finished: it may still be drained. The same command continues here";
-        context.runInputs().events().add(new Event.Note(host, "", text));
-      }
-      throw e;
-    }
   }
 
   private void note(String component, Stage maintenance) {

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
 import io.groundwork.controller.engine.ComponentHooks;
+import io.groundwork.controller.engine.DrainRunner;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
@@ -93,24 +94,14 @@ final class GroupReboot {
       context.cancellation().throwIfCancelled();
       boolean isUntouched = !host.isUnfinished();
       host.begin(hooks().dataDirectories(host.name()));
-      for (HostDrain drain : hooks().drains(host.name())) {
-        if (!services.gateRunner().attempt(drain.begin())) {
-          throw cancelDrain(host, drain, isUntouched);
-        }
-      }
+      drain(host, hooks().drains(host.name()))
+          .begin("not rebooted", isUntouched ? host::removeRecord : () -> {});
     }
     services.stop(names);
   }
 
-  private RunAbortedException cancelDrain(RebootHost host, HostDrain drain, boolean wasUntouched) {
-    if (services.gateRunner().attempt(drain.cancel()) && wasUntouched) {
-      host.removeRecord();
-    }
-    return context.refuse(
-        host.name(),
-        "not rebooted",
-        "it could not be drained",
-        "Fix what keeps its pods from moving, then run the same command again.");
+  private DrainRunner drain(RebootHost host, List<HostDrain> drains) {
+    return new DrainRunner(context, services.gateRunner(), host.name(), drains);
   }
 
   /** If a machine fails, the others of the group start their services before the run ends. */
@@ -156,14 +147,9 @@ final class GroupReboot {
     phases.forEach(
         (component, all) -> {
           services.start(component, names(hosts));
-          hosts.forEach(host -> hooks().drains(host.name(), component).forEach(this::endDrain));
+          hosts.forEach(host -> drain(host, hooks().drains(host.name(), component)).end());
           all.forEach(this::verify);
         });
-  }
-
-  private void endDrain(HostDrain drain) {
-    services.gateRunner().requireOpen(drain.gatesAfter());
-    services.gateRunner().run(List.of(drain.end()));
   }
 
   /**
