@@ -126,7 +126,7 @@ final class AptGet {
     Set<String> failures = new LinkedHashSet<>();
     for (String line : text.split("\n", -1)) {
       boolean isMessage = line.startsWith("E: ") || line.startsWith("W: ");
-      if (isMessage && FAILURE.matcher(line).find() || line.startsWith("E: The repository")) {
+      if ((isMessage && FAILURE.matcher(line).find()) || line.startsWith("E: The repository")) {
         failures.add(line.substring(3).strip());
       }
     }

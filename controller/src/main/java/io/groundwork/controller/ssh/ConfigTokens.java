@@ -96,7 +96,7 @@ record ConfigTokens(Settings settings, Map<String, String> environment) {
       MessageDigest digest = MessageDigest.getInstance("SHA-1");
       return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IOException("the token %C needs SHA-1, which this Java lacks", e);
+      throw new IOException("the hash of the connection needs SHA-1, which this Java lacks", e);
     }
   }
 
