@@ -6,6 +6,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.LoopbackName;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -21,27 +22,36 @@ final class NameChecks {
   private NameChecks() {}
 
   static void check(PlanContext planContext, Host host, Condition condition, Findings findings) {
-    own(
-        new HostCheck(findings, host.name(), "own-name"),
-        host,
-        planContext.facts(host),
-        condition.ownLookup());
+    own(new HostCheck(findings, host.name(), "own-name"), host, planContext, condition.ownLookup());
     peers(planContext, host, condition, findings);
     reverse(new HostCheck(findings, host.name(), "reverse-name"), host, condition.reverseLookup());
     resolver(new HostCheck(findings, host.name(), "resolver"), condition.nonexistentLookup());
   }
 
-  private static void own(HostCheck check, Host host, Facts facts, Lookup own) {
+  private static void own(HostCheck check, Host host, PlanContext planContext, Lookup own) {
+    Facts facts = planContext.facts(host);
     OwnNameProblem problem = problem(facts, own);
     String action = "Add the hostname to /etc/hosts, with the machine's own address.";
     if (problem == null) {
       check.pass(own.name() + " resolves to " + String.join(", ", own.addresses()) + time(own));
+    } else if (LoopbackName.correction(planContext, host).isPresent()) {
+      check.pass(problem.seen() + "; install corrects /etc/hosts");
+    } else if (isUnusedLoopback(host, own)) {
+      check.pass(problem.seen() + "; the services use " + host.address());
     } else if (!facts.former().isEmpty() && !IpAddresses.isLiteral(host.address())) {
       // Install cannot mend it without an IP address, and an adopted member has always run so.
       check.warning(problem.seen(), problem.why(), action);
     } else {
       check.error(problem.seen(), problem.why(), action);
     }
+  }
+
+  /** Services listen on a host's address and advertise it. A DNS name needs no other name. */
+  private static boolean isUnusedLoopback(Host host, Lookup own) {
+    return !IpAddresses.isLiteral(host.address())
+        && !host.address().equalsIgnoreCase(own.name())
+        && own.millis() <= SLOW_MILLIS
+        && own.addresses().stream().anyMatch(NameChecks::isLoopback);
   }
 
   private record OwnNameProblem(String seen, String why) {}
@@ -84,6 +94,10 @@ final class NameChecks {
       if (name.name().equals(condition.ownLookup().name())) {
         continue; // the machine's own name has a separate finding
       }
+      if (name.name().equals(self.address())
+          && LoopbackName.correction(planContext, self).isPresent()) {
+        continue;
+      }
       Host peer = planContext.inventory().hosts().get(name.name());
       if (peer == null || !IpAddresses.isLiteral(peer.address())) {
         unresolved(name, planContext.inventory().hosts().size() == 1, lost);
@@ -99,7 +113,7 @@ final class NameChecks {
           .error(
               String.join("; ", lost),
               "the inventory has these names as addresses, but they do not work on this machine",
-              "Set their address to an IP address, or add the names to DNS or to /etc/hosts here.");
+              "Set their address to an IP address, or add the names to DNS or to /etc/hosts here. Remove them from its lines for loopback.");
     }
     HostCheck check = new HostCheck(findings, self.name(), "peer-names");
     if (!wrong.isEmpty()) {

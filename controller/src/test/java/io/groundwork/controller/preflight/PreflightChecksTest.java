@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.PacketFilter;
+import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.FormerProcessBuilder;
+import io.groundwork.controller.component.LoopbackName;
 import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -89,8 +91,48 @@ class PreflightChecksTest {
   }
 
   @Test
+  void aHostWithADnsNameAsItsAddressMayHaveItsHostNameOnLoopback() {
+    cluster.set("/hosts/node2/address", "broker2.site.test");
+    conditions.get("node2").ownName(found("node2", "127.0.1.1"));
+
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void anAddressOnLoopbackIsCorrectedUnlessTheMachineHasSeveralIpAddresses() {
+    String name = "node2.site.test";
+    String debian = "127.0.0.1 localhost\n127.0.1.1\tnode2.site.test\tnode2\n";
+    cluster.set("/hosts/node2/address", name);
+    cluster
+        .facts("node2")
+        .addresses("10.77.0.12", "fe80::2")
+        .file(LoopbackName.HOSTS_LINES, debian);
+    conditions
+        .get("node2")
+        .ownName(found("node2", "127.0.1.1"))
+        .otherNames(found(name, "127.0.1.1"));
+    assertThat(findings()).isEmpty();
+    HostsFile first = cluster.resource(HostsFile.class, "hosts", "node2");
+    assertThat(first.entries()).containsEntry("10.77.0.12", List.of(name, "node2"));
+
+    cluster.facts("node2").addresses("10.77.0.12", "192.0.2.2");
+    assertThat(findings())
+        .containsExactly("E node2 peer-addresses: " + name + " resolves to 127.0.1.1");
+
+    String corrected =
+        """
+        127.0.0.1 localhost
+        # BEGIN Groundwork: written by Groundwork, changes in this block are overwritten
+        10.77.0.12 node2.site.test node2
+        # END Groundwork
+        """;
+    cluster.facts("node2").file(LoopbackName.HOSTS_LINES, corrected);
+    assertThat(cluster.resource(HostsFile.class, "hosts", "node2")).isEqualTo(first);
+  }
+
+  @Test
   void anAdoptedMemberThatIsKnownByANameMayHaveItsHostNameOnLoopback() {
-    cluster.set("/hosts/node2/address", "zk2");
+    cluster.set("/hosts/node2/address", "node2");
     conditions.get("node2").ownName(found("node2", "127.0.1.1"));
     assertThat(findings()).containsExactly("E node2 own-name: node2 resolves to 127.0.1.1");
 

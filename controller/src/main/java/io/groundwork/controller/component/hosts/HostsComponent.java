@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.LoopbackName;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.inventory.ComponentSchema;
@@ -36,12 +37,6 @@ import java.util.stream.Collectors;
 public final class HostsComponent implements Component {
   private static final String NAME = "hosts";
 
-  /**
-   * All lines of the file, which may be too long for plain evidence. They are needed only for hosts
-   * without an IP address in the inventory.
-   */
-  private static final String LINES = HostsFile.PATH + "#";
-
   private static final Set<String> FIXED_CHECKS = Set.of("own-name", "peer-names");
   private static final Function<Inventory, Set<String>> WITHOUT_IP = HostsComponent::withoutIp;
 
@@ -56,7 +51,8 @@ public final class HostsComponent implements Component {
    */
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    List<String> lines = inventory.once(WITHOUT_IP).isEmpty() ? List.of() : List.of(LINES);
+    List<String> lines =
+        inventory.once(WITHOUT_IP).isEmpty() ? List.of() : List.of(LoopbackName.HOSTS_LINES);
     HostRequirements requirements =
         new HostRequirements()
             .evidence(lines)
@@ -107,13 +103,16 @@ public final class HostsComponent implements Component {
   private static Map<String, List<String>> names(
       PlanContext planContext, Host self, List<Host> sorted, Set<String> withoutIp) {
     Map<String, List<String>> names = new LinkedHashMap<>();
-    FileFact file = planContext.facts(self).files().get(LINES);
+    FileFact file = planContext.facts(self).files().get(LoopbackName.HOSTS_LINES);
     Map<String, String> written =
         file == null || withoutIp.isEmpty() ? Map.of() : HostsFile.written(file.content());
+    Optional<String> corrected = LoopbackName.correction(planContext, self);
     Function<Host, Optional<String>> address =
         host ->
             withoutIp.contains(host.name())
-                ? writtenAddress(planContext, host, written)
+                ? corrected
+                    .filter(at -> host.name().equals(self.name()))
+                    .or(() -> writtenAddress(planContext, host, written))
                 : Optional.of(host.address());
     for (Host host : sorted) {
       address
@@ -126,6 +125,9 @@ public final class HostsComponent implements Component {
         && isAlias(hostname)
         && !planContext.inventory().hosts().containsKey(hostname)) {
       own.add(hostname);
+    }
+    if (own != null && corrected.isPresent() && !own.contains(self.address())) {
+      own.add(0, self.address());
     }
     return names;
   }
