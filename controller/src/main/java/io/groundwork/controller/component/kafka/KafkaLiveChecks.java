@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.accounts.UnmatchedRights;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
+import io.groundwork.controller.component.kafka.broker.StoredSettings;
 import io.groundwork.controller.component.kafka.broker.TopicIdCheck;
 import io.groundwork.controller.component.kafka.broker.UnlistedBrokers;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -37,6 +38,9 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   @Override
   public void checkEdits(NodeQueries nodeQueries, Findings findings) {
     voters(findings).ifPresent(voters -> voters.check(nodeQueries));
+    // For both components: an upgrade begins with the controllers, which --only can select alone.
+    Brokers.of(planContext)
+        .ifPresent(brokers -> StoredSettings.check(planContext, brokers, nodeQueries, findings));
     if (component.equals(Broker.NAME)) {
       Brokers.of(planContext)
           .ifPresent(

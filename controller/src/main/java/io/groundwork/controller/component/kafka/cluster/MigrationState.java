@@ -102,6 +102,11 @@ public record MigrationState(
     return brokers.equals(Set.of(MetadataStage.BRIDGED));
   }
 
+  /** Checks whether the inventory asks for a migration that no member has begun. */
+  public boolean begins() {
+    return wanted == MetadataStage.MIGRATING && hasOnlyZooKeeperBrokers() && controllers.isEmpty();
+  }
+
   /** Checks whether a controller was last started with ZooKeeper. */
   public boolean hasMigratingController() {
     return controllers.contains(MetadataStage.MIGRATING);

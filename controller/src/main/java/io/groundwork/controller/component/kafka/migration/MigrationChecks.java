@@ -133,10 +133,7 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
   /** Asks the running cluster. The gates of the steps ask again, right before they change it. */
   public void checkCluster(NodeQueries nodeQueries) {
     MigrationState state = MigrationState.of(planContext);
-    boolean begins =
-        state.wanted() == MetadataStage.MIGRATING
-            && state.hasOnlyZooKeeperBrokers()
-            && state.controllers().isEmpty();
+    boolean begins = state.begins();
     boolean finalizes = ZooKeeperMigration.finalizes(state) && !state.isWayBackClosed();
     if (begins) {
       report(

@@ -74,6 +74,11 @@ public final class TopicValidation {
         && PROPERTIES.checkFound(name, value, version) == null;
   }
 
+  /** Returns what a release has against a setting of a topic; null if nothing. */
+  public static @Nullable Violation problem(String name, String value, Version version) {
+    return PROPERTIES.checkFound(name, value, version);
+  }
+
   private static Map<String, TopicSettings> topics(Host host) {
     return Broker.settings(host).topics();
   }

@@ -8,6 +8,7 @@ import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.Log;
 import io.groundwork.agent.query.MigrationQuery.Znodes;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -20,6 +21,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.fixture.FakeQueries;
+import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
@@ -49,6 +51,8 @@ class MigrationGatesTest {
           return new Answer.Text(otherZnodes);
         } else if (query instanceof NodeQuery.Srvr) {
           return new Answer.Text("Connections: " + connections + "\nMode: follower\n");
+        } else if (query instanceof TopicQuery) {
+          return new FakeTopicCluster().answer(host, query);
         } else if (query instanceof KafkaQuery.Settings) {
           return new Answer.Settings(Map.of(0, settings), Map.of());
         }
