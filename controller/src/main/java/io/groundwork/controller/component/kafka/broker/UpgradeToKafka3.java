@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
+import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -69,10 +70,9 @@ public record UpgradeToKafka3(Brokers brokers, Findings findings) {
   private void checkPrincipalBuilder(Broker broker) {
     broker.settings().properties().entrySet().stream()
         .filter(
-            each ->
-                KafkaProperties.withoutListener(each.getKey()).equals("principal.builder.class"))
+            each -> KafkaProperties.withoutListener(each.getKey()).equals(PrincipalBuilder.SETTING))
         .map(each -> each.getValue().strip())
-        .filter(name -> !name.isEmpty() && !name.startsWith("org.apache.kafka."))
+        .filter(PrincipalBuilder::isPlugIn)
         .findFirst()
         .ifPresent(
             name ->

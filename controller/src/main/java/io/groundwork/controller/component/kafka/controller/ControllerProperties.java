@@ -6,16 +6,21 @@ import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
+import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
+import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Determines the lines of a controller's controller.properties after role and id. */
 public final class ControllerProperties {
@@ -46,17 +51,76 @@ public final class ControllerProperties {
           "broker.heartbeat.interval.ms",
           "2000");
 
+  private static final String TIERED_STORAGE = "remote.log.storage.system.enable";
+  private static final String PROVIDERS = "config.providers";
+
+  /** Further properties for what only controllers do. They get them unless they are defaults. */
+  private static final Set<String> TUNING =
+      Set.of(
+          "unclean.leader.election.interval.ms",
+          "controller.quota.window.num",
+          "controller.quota.window.size.seconds");
+
+  /** The defaults with which a controller validates the settings of a tiered topic. */
+  private static final Set<String> RETENTION =
+      Set.of(
+          "log.retention.ms",
+          "log.retention.minutes",
+          "log.retention.hours",
+          "log.retention.bytes",
+          "log.local.retention.ms",
+          "log.local.retention.bytes",
+          "log.cleanup.policy");
+
   private ControllerProperties() {}
+
+  /**
+   * Returns the brokers' properties that controllers need only for a feature that the brokers use.
+   * So a cluster without that feature has no such line, and no restart because of it.
+   */
+  private static Map<String, String> forFeatures(KafkaSettings kafka) {
+    Map<String, String> brokers = kafka.properties();
+    boolean isTiered = Boolean.parseBoolean(brokers.getOrDefault(TIERED_STORAGE, "").strip());
+    boolean hasTokens =
+        Stream.of("delegation.token.secret.key", "delegation.token.master.key")
+            .anyMatch(key -> !brokers.getOrDefault(key, "").isBlank());
+    Map<String, String> lines = new TreeMap<>();
+    brokers.forEach(
+        (name, value) -> {
+          if ((hasTokens && name.startsWith("delegation.token."))
+              || (isTiered && name.equals(TIERED_STORAGE))
+              || (isTiered && RETENTION.contains(name))
+              || (name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value))
+              || (TUNING.contains(name)
+                  && !KafkaProperties.isDefault(name, value, kafka.version()))) {
+            lines.put(name, value);
+          }
+        });
+    return lines;
+  }
+
+  /** Adds the brokers' providers if a value that the controller has got from them needs one. */
+  private static void addProviders(
+      Map<String, String> lines, Map<String, String> brokers, Map<String, String> own) {
+    if (lines.entrySet().stream()
+        .anyMatch(each -> each.getValue().contains("${") && !own.containsKey(each.getKey()))) {
+      brokers.entrySet().stream()
+          .filter(each -> each.getKey().startsWith(PROVIDERS))
+          .forEach(each -> lines.put(each.getKey(), each.getValue()));
+    }
+  }
 
   /** Returns the lines of a controller. */
   public static Map<String, String> lines(PlanContext planContext, Controller controller) {
-    Map<String, String> brokers =
-        Controllers.kafka(planContext.inventory(), controller.host()).properties();
+    KafkaSettings kafka = Controllers.kafka(planContext.inventory(), controller.host());
+    Map<String, String> brokers = kafka.properties();
     TopicDefaults topics =
         TopicDefaults.of(planContext.inventory().with(Broker.NAME), planContext.facts());
     Map<String, String> lines = new TreeMap<>(topics.lines(brokers));
     lines.putAll(brokers);
     lines.keySet().retainAll(SHARED.keySet());
+    lines.putAll(forFeatures(kafka));
+    addProviders(lines, brokers, controller.settings().properties());
     if (MigrationState.wanted(planContext.inventory()).usesZooKeeper()) {
       lines.putAll(migration(planContext, controller, brokers));
     }

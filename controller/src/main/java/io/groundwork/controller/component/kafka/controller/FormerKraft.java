@@ -8,6 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
@@ -109,6 +110,9 @@ public record FormerKraft(FormerProcess process, Version version) {
             lines.putIfAbsent(name, standard);
           }
         });
+    if (PrincipalBuilder.isPlugIn(brokers.getOrDefault(PrincipalBuilder.SETTING, ""))) {
+      lines.putIfAbsent(PrincipalBuilder.SETTING, PrincipalBuilder.DEFAULT);
+    }
     return lines;
   }
 

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -43,6 +44,9 @@ public final class MigrationValidation {
   public static void check(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, Broker.NAME);
     settings.check(host -> metadata(Broker.settings(host)), "metadata");
+    settings.checkProperties(
+        host -> Broker.settings(host).properties(),
+        (host, name) -> onlyOfBrokers(inventory, Broker.settings(host), name));
     List<KafkaSettings> all = inventory.with(Broker.NAME).stream().map(Broker::settings).toList();
     if (all.isEmpty() || all.stream().anyMatch(each -> each.stage() != MetadataStage.MIGRATING)) {
       return;
@@ -188,16 +192,46 @@ public final class MigrationValidation {
     };
   }
 
+  /**
+   * Warns of classes that controllers need, but do not get: they may not work there as they are.
+   */
+  private static @Nullable Violation onlyOfBrokers(
+      Inventory inventory, KafkaSettings settings, String name) {
+    String value = settings.properties().getOrDefault(name, "").strip();
+    if (settings.stage() == MetadataStage.KRAFT && ENFORCED.contains(name) && !value.isEmpty()) {
+      Violation missing = enforced(inventory, name, value);
+      return missing == null ? null : Violation.warning(missing.message(), missing.hint());
+    }
+    boolean isMissing =
+        name.endsWith("." + PrincipalBuilder.SETTING)
+            && PrincipalBuilder.isPlugIn(value)
+            && settings.stage().hasControllers()
+            && !settings.properties().containsKey(PrincipalBuilder.SETTING)
+            && !areGiven(inventory, PrincipalBuilder.SETTING);
+    return isMissing
+        ? Violation.warning(
+            "the controllers must read the principals that " + value + " writes",
+            "set "
+                + PrincipalBuilder.SETTING
+                + " under kafka-controller.properties to a class that can")
+        : null;
+  }
+
+  private static boolean areGiven(Inventory inventory, String name) {
+    return inventory.with(Controllers.NAME).stream()
+        .allMatch(host -> Controllers.settings(host).properties().containsKey(name));
+  }
+
   private static @Nullable Violation enforced(Inventory inventory, String name, String value) {
-    boolean isGiven =
-        inventory.with(Controllers.NAME).stream()
-            .allMatch(host -> Controllers.settings(host).properties().containsKey(name));
+
     String theirs =
         value.equals(ZooKeeperClient.AUTHORIZER)
             ? ZooKeeperClient.KRAFT_AUTHORIZER
                 + ", with the brokers' super.users and allow.everyone.if.no.acl.found"
-            : "a class that works without ZooKeeper";
-    return isGiven
+            : value.equals(ZooKeeperClient.KRAFT_AUTHORIZER)
+                ? "the same class, with the brokers' super.users and allow.everyone.if.no.acl.found"
+                : "a class that works without ZooKeeper";
+    return areGiven(inventory, name)
         ? null
         : new Violation(
             "the controllers would not enforce " + name,

@@ -31,8 +31,7 @@ public final class PropertyClasses {
   public static Optional<ClassesFound> gate(PlanContext planContext, String component, Host host) {
     KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
     boolean isBroker = component.equals(Broker.NAME);
-    Map<String, String> classes =
-        of(isBroker ? kafka.properties() : Controllers.settings(host).properties());
+    Map<String, String> classes = of(isBroker ? kafka.properties() : ofController(kafka, host));
     if (classes.isEmpty()) {
       return Optional.empty();
     }
@@ -45,6 +44,16 @@ public final class PropertyClasses {
             classes,
             !UnitDropIns.exist(planContext.facts(host), component + ".service"),
             "Add the jar with the class to kafka.plugins, or correct the property."));
+  }
+
+  /** A controller gets the brokers' principal builder, unless it has its own. */
+  private static Map<String, String> ofController(KafkaSettings kafka, Host host) {
+    Map<String, String> properties = new TreeMap<>(Controllers.settings(host).properties());
+    String builder = kafka.properties().getOrDefault(PrincipalBuilder.SETTING, "");
+    if (PrincipalBuilder.isPlugIn(builder)) {
+      properties.putIfAbsent(PrincipalBuilder.SETTING, builder);
+    }
+    return properties;
   }
 
   /** Returns the name of each class, with the property that names it. */
