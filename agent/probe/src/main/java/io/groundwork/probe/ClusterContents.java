@@ -64,7 +64,7 @@ final class ClusterContents {
 
   private List<String> readTopics() throws UnansweredException, InterruptedException {
     Map<String, TopicDescription> topics = new KafkaMetadataReader(admin, deadline).topics();
-    topics.keySet().removeIf(name -> name.startsWith(ProbeTopic.PREFIX));
+
     topics.forEach(
         (name, topic) -> {
           StringBuilder text = new StringBuilder("id " + topic.topicId() + ", replicas");

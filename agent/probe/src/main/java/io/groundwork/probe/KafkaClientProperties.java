@@ -18,6 +18,9 @@ final class KafkaClientProperties {
   /** Signed the certificates that brokers show to clients, if they are not Groundwork's own. */
   private static final String GIVEN_AUTHORITY = "/etc/kafka/clients-authority.pem";
 
+  /** The name under which brokers know the probe. */
+  static final String CLIENT_ID = "groundwork-probe";
+
   /** Precedes addresses whose connections are encrypted. */
   static final String ENCRYPTED = "SSL://";
 
@@ -84,7 +87,7 @@ final class KafkaClientProperties {
     } else if (bootstrap.contains(ENCRYPTED)) {
       addCertificates(settings);
     }
-    settings.put("client.id", "groundwork-probe");
+    settings.put("client.id", CLIENT_ID);
     settings.put("request.timeout.ms", millis);
     // Brokers learn about a new topic within milliseconds, but the default backoff grows to one
     // second.

@@ -70,6 +70,8 @@ final class KafkaLayouts {
         layouts.add(layout(partition, each, moving.get(partition)));
       }
     }
+    // A test topic moves like any other. Without a leader it cannot, and nothing is lost with it.
+    layouts.removeIf(each -> each.leader() < 0 && ProbeTopic.isName(each.topic()));
     layouts.sort(
         Comparator.comparing(PartitionLayout::topic).thenComparingInt(PartitionLayout::number));
     List<String> throttled =

@@ -127,12 +127,13 @@ final class KafkaMetadataReader {
         : complete;
   }
 
-  /** Returns all topics by name. A topic that is deleted meanwhile is left out. */
+  /** Returns all topics by name, without those of probes and those that are deleted meanwhile. */
   Map<String, TopicDescription> topics() throws UnansweredException, InterruptedException {
     Collection<String> names =
         new TreeSet<>(
             AdminFutures.get(
                 admin.listTopics(KafkaLayouts.EVERY).names(), "listing topics", deadline));
+    names.removeIf(ProbeTopic::isName);
     Map<String, KafkaFuture<TopicDescription>> described =
         admin.describeTopics(names).topicNameValues();
     Map<String, TopicDescription> topics = new LinkedHashMap<>();

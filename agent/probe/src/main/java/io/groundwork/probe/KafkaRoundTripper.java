@@ -25,8 +25,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Sends a message through each broker and reads it through another one, with a temporary topic in
- * which each broker leads one partition. The topic is deleted in any case, unless the brokers
- * delete none.
+ * which each broker leads one partition. The topic is deleted in any case, unless it stays: see
+ * {@link ProbeTopic}.
  */
 final class KafkaRoundTripper {
   private final List<Integer> ids;
@@ -68,11 +68,7 @@ final class KafkaRoundTripper {
         long millis = topic.awaitFullIsr(work);
         new KafkaMessages(topic.name(), addresses(), work).roundTrip();
         topic.remove(totalDeadline);
-        return new Answer.Text(
-            proof(millis)
-                + (topic.stays()
-                    ? "; topic kept, since delete.topic.enable is false"
-                    : "; topic deleted"));
+        return new Answer.Text(proof(millis) + "; " + topic.outcome());
       } catch (UnansweredException | InterruptedException | RuntimeException e) {
         topic.removeAfter(e, totalDeadline);
         throw e;
@@ -142,7 +138,9 @@ final class KafkaRoundTripper {
           new KafkaProducer<>(KafkaClientProperties.producer(String.join(",", brokers), deadline));
       try {
         for (int partition = 0; partition < brokers.size(); partition++) {
-          sent.add(producer.send(new ProducerRecord<>(topic, partition, null, payload(partition))));
+          // With a key, because the brokers' default may be to compact topics.
+          byte[] payload = payload(partition);
+          sent.add(producer.send(new ProducerRecord<>(topic, partition, payload, payload)));
         }
         for (int partition = 0; partition < brokers.size(); partition++) {
           awaitAcknowledgement(sent.get(partition), brokers.get(partition));

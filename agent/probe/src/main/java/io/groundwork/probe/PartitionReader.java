@@ -111,7 +111,9 @@ final class PartitionReader {
     pipeline.children(
         topics,
         names ->
-            there(names).stream().filter(name -> !deleted.contains(name)).forEach(this::topic));
+            there(names).stream()
+                .filter(name -> !deleted.contains(name) && !ProbeTopic.isName(name))
+                .forEach(this::topic));
   }
 
   private void topic(String name) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
@@ -22,16 +23,23 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary topic. Partition i is led by the i-th broker, and its other replicas are on the
  * following brokers. The name contains the time of creation, so that a later probe can find and
  * delete a topic that a killed one has left.
+ *
+ * <p>If the brokers delete no topics, or creating and deleting one would spend a {@link
+ * MutationQuota}, all probes use one topic that stays. Nothing depends on the messages of these
+ * topics, so the other queries leave them out.
  */
 final class ProbeTopic {
-  static final String PREFIX = "__groundwork_probe_";
+  private static final String PREFIX = "__groundwork_probe_";
+  private static final String KEPT = PREFIX + "kept_";
   private static final long LEFT_BEHIND_SECONDS = 600;
   private static final long BETWEEN_MILLIS = 50;
 
@@ -40,8 +48,13 @@ final class ProbeTopic {
   private final int replication;
   private final String name;
 
-  /** Whether the brokers delete no topics, so that all probes use the same one. */
-  private final boolean stays;
+  /** Why all probes use the same topic; null if each has its own. */
+  private final @Nullable String whyKept;
+
+  /** Checks whether a topic is one of a probe. */
+  static boolean isName(String topic) {
+    return topic.startsWith(PREFIX);
+  }
 
   /** Returns the topic for these brokers. */
   static ProbeTopic of(Admin admin, List<Integer> ids, int replication, QueryDeadline deadline)
@@ -51,24 +64,33 @@ final class ProbeTopic {
         get(admin.describeConfigs(List.of(broker)).all(), "reading the settings", deadline)
             .get(broker);
     ConfigEntry deletes = config == null ? null : config.get("delete.topic.enable");
+    if (deletes != null && "false".equals(deletes.value())) {
+      return new ProbeTopic(admin, ids, replication, "delete.topic.enable is false");
+    }
+    boolean isLimited = MutationQuota.applies(admin, deadline);
     return new ProbeTopic(
-        admin, ids, replication, deletes != null && "false".equals(deletes.value()));
+        admin, ids, replication, isLimited ? "a quota limits new partitions" : null);
   }
 
-  ProbeTopic(Admin admin, List<Integer> ids, int replication, boolean stays) {
+  ProbeTopic(Admin admin, List<Integer> ids, int replication, @Nullable String whyKept) {
     this.admin = admin;
     this.ids = ids;
     this.replication = replication;
     long now = Instant.now().getEpochSecond();
-    this.stays = stays;
+    this.whyKept = whyKept;
     this.name =
-        stays
-            ? PREFIX + "kept_" + Integer.toHexString(ids.hashCode())
+        stays()
+            ? KEPT + Integer.toHexString(ids.hashCode())
             : PREFIX + now + "_" + Integer.toHexString(new SecureRandom().nextInt());
   }
 
-  boolean stays() {
-    return stays;
+  private boolean stays() {
+    return whyKept != null;
+  }
+
+  /** Says what {@link #remove} does with the topic. */
+  String outcome() {
+    return stays() ? "topic kept, since " + whyKept : "topic deleted";
   }
 
   String name() {
@@ -80,11 +102,29 @@ final class ProbeTopic {
     // Set explicitly, so that messages are accepted and stored unchanged whatever the defaults of
     // the brokers are.
     topic.configs(Map.of("min.insync.replicas", "1", "compression.type", "uncompressed"));
-    KafkaFuture<Void> created = admin.createTopics(List.of(topic)).all();
-    if (stays) {
-      AdminFutures.await(created, "creating the topic", TopicExistsException.class, deadline);
-    } else {
-      get(created, "creating the topic", deadline);
+    var options = new CreateTopicsOptions().retryOnQuotaViolation(false);
+    await(
+        admin.createTopics(List.of(topic), options).all(),
+        "creating the test topic",
+        TopicExistsException.class,
+        deadline);
+  }
+
+  /** Waits for a change. An error of the type {@code done} says that another probe has made it. */
+  private static void await(
+      KafkaFuture<Void> change,
+      String what,
+      Class<? extends Exception> done,
+      QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    try {
+      change.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      if (!done.isInstance(ClientErrors.root(e))) {
+        throw failure(what, e);
+      }
+    } catch (TimeoutException e) {
+      Void unused = get(change, what, deadline);
     }
   }
 
@@ -143,7 +183,7 @@ final class ProbeTopic {
     int leader = seen.leader() == null ? -1 : seen.leader().id();
     int wanted = ids.get(seen.partition());
     // A topic that stays may have been moved since.
-    if ((leader == wanted || (stays && leader >= 0))
+    if ((leader == wanted || (stays() && leader >= 0))
         && seen.isr().size() == seen.replicas().size()) {
       return "";
     }
@@ -160,23 +200,27 @@ final class ProbeTopic {
         + "; ";
   }
 
-  /** Deletes the topic, and those that killed probes have left. */
+  /** Deletes the topic, those that killed probes have left, and those that need no longer stay. */
   void remove(QueryDeadline deadline) throws UnansweredException, InterruptedException {
-    if (stays) {
+    if (stays()) {
       return;
     }
     List<String> names = new ArrayList<>(List.of(name));
     for (String each : get(admin.listTopics().names(), "listing topics", deadline)) {
-      if (isAbandoned(each)) {
+      if (isAbandoned(each) || each.startsWith(KEPT)) {
         names.add(each);
       }
     }
-    get(admin.deleteTopics(names).all(), "removing " + names, deadline);
+    await(
+        admin.deleteTopics(names).all(),
+        "removing " + names,
+        UnknownTopicOrPartitionException.class,
+        deadline);
   }
 
   /** Deletes the topic after a failure. If that fails too, the error is added to the failure. */
   void removeAfter(Exception failure, QueryDeadline deadline) {
-    if (stays) {
+    if (stays()) {
       return;
     }
     try {
@@ -220,6 +264,9 @@ final class ProbeTopic {
 
   private static UnansweredException failure(String what, ExecutionException e) {
     Throwable cause = ClientErrors.root(e);
+    if (cause instanceof ThrottlingQuotaExceededException refusal) {
+      return new UnansweredException(MutationQuota.describe(what, refusal), false);
+    }
     boolean permanent =
         cause instanceof AuthorizationException || cause instanceof PolicyViolationException;
     return new UnansweredException(what + " failed: " + ClientErrors.describe(e), permanent);

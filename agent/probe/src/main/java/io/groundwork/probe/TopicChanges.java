@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.DeleteTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -30,7 +31,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,9 @@ final class TopicChanges {
 
   private static final long PAUSE_MILLIS = 250;
 
+  /** The time that must remain for a change after a wait for the quota. */
+  private static final long CHANGE_MILLIS = 10_000;
+
   private final Admin admin;
   private final QueryDeadline deadline;
 
@@ -49,19 +55,53 @@ final class TopicChanges {
     this.deadline = deadline;
   }
 
+  /** Returns Kafka's reasons against changes, without spending the {@link MutationQuota}. */
   TopicAnswer.Rejections validate(List<TopicChange> changes)
       throws UnansweredException, InterruptedException {
+    boolean isLimited =
+        changes.stream().anyMatch(change -> change.isNew() || change.partitions() != null)
+            && MutationQuota.applies(admin, deadline);
     Map<String, String> rejections = new TreeMap<>();
     for (List<TopicChange> batch : batches(changes)) {
-      rejections.putAll(send(batch, true));
+      send(isLimited ? batch.stream().map(TopicChanges::withoutCost).toList() : batch, true)
+          .forEach(
+              (topic, why) -> {
+                if (!(why instanceof ThrottlingQuotaExceededException)
+                    && !(isLimited && why instanceof InvalidReplicationFactorException)) {
+                  rejections.put(topic, ClientErrors.describe(why));
+                }
+              });
     }
     return new TopicAnswer.Rejections(rejections);
   }
 
+  /**
+   * Controllers charge the quota for a validation, too, as its last step. They check the name and
+   * the settings of a new topic before its replicas, so an impossible number of these ends it
+   * early.
+   */
+  private static TopicChange withoutCost(TopicChange change) {
+    return change.isNew()
+        ? new TopicChange(change.name(), true, 1, (int) Short.MAX_VALUE, change.settings())
+        : new TopicChange(change.name(), false, null, null, change.settings());
+  }
+
   Answer apply(List<TopicChange> changes) throws UnansweredException, InterruptedException {
     for (List<TopicChange> batch : batches(changes)) {
-      for (Map.Entry<String, String> rejection : send(batch, false).entrySet()) {
-        throw new UnansweredException(rejection.getKey() + ": " + rejection.getValue(), true);
+      List<TopicChange> left = batch;
+      while (!left.isEmpty()) {
+        Map<String, ApiException> refusals = send(left, false);
+        for (Map.Entry<String, ApiException> each : refusals.entrySet()) {
+          if (!(each.getValue() instanceof ThrottlingQuotaExceededException)) {
+            String why = ClientErrors.describe(each.getValue());
+            throw new UnansweredException(each.getKey() + ": " + why, true);
+          }
+        }
+        left = left.stream().filter(change -> refusals.containsKey(change.name())).toList();
+        if (!left.isEmpty()
+            && refusals.get(left.get(0).name()) instanceof ThrottlingQuotaExceededException quota) {
+          awaitQuota("changing topic " + left.get(0).name(), quota);
+        }
       }
       awaitLeaders(batch);
     }
@@ -69,10 +109,29 @@ final class TopicChanges {
   }
 
   Answer delete(String topic) throws UnansweredException, InterruptedException {
-    String rejection = rejection(admin.deleteTopics(List.of(topic)).all(), "deleting " + topic);
-    return rejection == null
-        ? new Answer.Text("Kafka deletes " + topic)
-        : new Answer.Failure("Kafka does not delete " + topic + ": " + rejection, true);
+    String doing = "deleting " + topic;
+    var options = new DeleteTopicsOptions().retryOnQuotaViolation(false);
+    while (true) {
+      ApiException refusal = refusal(admin.deleteTopics(List.of(topic), options).all(), doing);
+      if (refusal instanceof ThrottlingQuotaExceededException quota) {
+        awaitQuota(doing, quota);
+      } else {
+        return refusal == null
+            ? new Answer.Text("Kafka deletes " + topic)
+            : new Answer.Failure(
+                "Kafka does not delete " + topic + ": " + ClientErrors.describe(refusal), true);
+      }
+    }
+  }
+
+  /** Waits until the quota allows a change again; fails at once if that takes too long. */
+  private void awaitQuota(String doing, ThrottlingQuotaExceededException refusal)
+      throws UnansweredException, InterruptedException {
+    long millis = Math.max(PAUSE_MILLIS, refusal.throttleTimeMs());
+    if (millis + CHANGE_MILLIS > deadline.remainingMillis()) {
+      throw new UnansweredException(MutationQuota.describe(doing, refusal), true);
+    }
+    Thread.sleep(millis);
   }
 
   private static List<List<TopicChange>> batches(List<TopicChange> changes) {
@@ -91,7 +150,7 @@ final class TopicChanges {
   }
 
   /** Sends the changes, and returns why Kafka has rejected some, by topic. */
-  private Map<String, String> send(List<TopicChange> batch, boolean validateOnly)
+  private Map<String, ApiException> send(List<TopicChange> batch, boolean validateOnly)
       throws UnansweredException, InterruptedException {
     List<NewTopic> topics = new ArrayList<>();
     Map<String, NewPartitions> partitions = new HashMap<>();
@@ -111,11 +170,13 @@ final class TopicChanges {
     }
     List<Map.Entry<String, KafkaFuture<Void>>> results = new ArrayList<>();
     if (!topics.isEmpty()) {
-      var options = new CreateTopicsOptions().validateOnly(validateOnly);
+      var options =
+          new CreateTopicsOptions().validateOnly(validateOnly).retryOnQuotaViolation(false);
       results.addAll(admin.createTopics(topics, options).values().entrySet());
     }
     if (!partitions.isEmpty()) {
-      var options = new CreatePartitionsOptions().validateOnly(validateOnly);
+      var options =
+          new CreatePartitionsOptions().validateOnly(validateOnly).retryOnQuotaViolation(false);
       results.addAll(admin.createPartitions(partitions, options).values().entrySet());
     }
     if (!settings.isEmpty()) {
@@ -124,10 +185,10 @@ final class TopicChanges {
           .values()
           .forEach((topic, result) -> results.add(Map.entry(topic.name(), result)));
     }
-    Map<String, String> rejections = new TreeMap<>();
+    Map<String, ApiException> rejections = new TreeMap<>();
     for (Map.Entry<String, KafkaFuture<Void>> result : results) {
       String doing = (validateOnly ? "validating topic " : "changing topic ") + result.getKey();
-      String rejection = rejection(result.getValue(), doing);
+      ApiException rejection = refusal(result.getValue(), doing);
       if (rejection != null) {
         rejections.put(result.getKey(), rejection);
       }
@@ -153,14 +214,16 @@ final class TopicChanges {
    *
    * @throws UnansweredException if it has said neither
    */
-  private @Nullable String rejection(KafkaFuture<Void> result, String doing)
+  private @Nullable ApiException refusal(KafkaFuture<Void> result, String doing)
       throws UnansweredException, InterruptedException {
     try {
       result.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       Throwable cause = ClientErrors.root(e);
-      if (cause instanceof ApiException && !(cause instanceof RetriableException)) {
-        return ClientErrors.describe(e);
+      if (cause instanceof ApiException refusal
+          && (cause instanceof ThrottlingQuotaExceededException
+              || !(cause instanceof RetriableException))) {
+        return refusal;
       }
       AdminFutures.await(result, doing, UnknownTopicOrPartitionException.class, deadline);
     }

@@ -43,6 +43,7 @@ final class TopicStates {
     Set<String> others = names();
     List<String> names = query.names().stream().filter(others::remove).toList();
     others.removeAll(TopicState.INTERNAL);
+    others.removeIf(ProbeTopic::isName);
     // The settings are on their way while the partitions are read.
     Map<String, KafkaFuture<Config>> asked =
         query.withSettings() ? requestSettings(names) : Map.of();

@@ -25,6 +25,8 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigType;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DeleteTopicsResult;
+import org.apache.kafka.clients.admin.DescribeClientQuotasResult;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.DescribeFeaturesResult;
@@ -35,6 +37,7 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsResult;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
@@ -48,10 +51,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /** The state of a Kafka cluster, and an admin client that reads and changes it. */
 final class FakeAdmin {
@@ -73,6 +81,11 @@ final class FakeAdmin {
   final List<String> changes = new ArrayList<>();
 
   final List<Exception> refusals = new ArrayList<>();
+
+  /** The limits by their entity, and the partitions that Kafka has counted against them. */
+  final Map<Map<String, String>, Map<String, Double>> quotas = new HashMap<>();
+
+  int chargedPartitions;
 
   /** How often other features than metadata.version are refused. */
   int unsupportedAnswers;
@@ -142,7 +155,9 @@ final class FakeAdmin {
           create(DescribeTopicsResult.class, null, described((Collection<?>) arguments[0]));
       case "describeConfigs" ->
           create(DescribeConfigsResult.class, configurations((Collection<?>) arguments[0]));
-      case "createTopics" -> create(CreateTopicsResult.class, Map.of());
+      case "createTopics" -> createTopics((Collection<?>) arguments[0]);
+      case "deleteTopics" -> deleteTopics((Collection<?>) arguments[0]);
+      case "describeClientQuotas" -> describeQuotas();
       case "listOffsets" ->
           create(
               ListOffsetsResult.class,
@@ -152,6 +167,47 @@ final class FakeAdmin {
       case "updateFeatures" -> update((Map<?, ?>) arguments[0]);
       default -> throw new UnsupportedOperationException(method);
     };
+  }
+
+  private Object describeQuotas() {
+    Map<ClientQuotaEntity, Map<String, Double>> entities = new HashMap<>();
+    quotas.forEach((entity, limits) -> entities.put(new ClientQuotaEntity(entity), limits));
+    return create(DescribeClientQuotasResult.class, done(entities));
+  }
+
+  private Object createTopics(Collection<?> wanted) {
+    Map<String, KafkaFuture<?>> results = new HashMap<>();
+    for (Object each : wanted) {
+      results.put(((NewTopic) each).name(), createTopic((NewTopic) each));
+    }
+    return create(CreateTopicsResult.class, results);
+  }
+
+  /** Has the order of a controller's checks. Like it, it charges for a validation, too. */
+  private KafkaFuture<?> createTopic(NewTopic topic) {
+    if (topic.replicasAssignments() != null && topics.containsKey(topic.name())) {
+      return failed(new TopicExistsException(topic.name()));
+    }
+    if (!topic.configs().getOrDefault("segment.ms", "1").matches("[0-9]+")) {
+      return failed(new InvalidConfigurationException("Not a number of type LONG"));
+    }
+    if (topic.replicationFactor() > brokers.size()) {
+      return failed(new InvalidReplicationFactorException("only 3 broker(s) are registered"));
+    }
+    if (!refusals.isEmpty() && refusals.get(0) instanceof ThrottlingQuotaExceededException) {
+      return failed(refusals.remove(0));
+    }
+    chargedPartitions += Math.max(1, topic.numPartitions());
+    return done(null);
+  }
+
+  private Object deleteTopics(Collection<?> names) {
+    Map<Object, KafkaFuture<?>> results = new HashMap<>();
+    for (Object name : names) {
+      boolean exists = topics.remove(String.valueOf(name)) != null;
+      results.put(name, exists ? done(null) : failed(new UnknownTopicOrPartitionException("")));
+    }
+    return create(DeleteTopicsResult.class, null, results);
   }
 
   private KafkaFuture<?> quorum() {

@@ -1,7 +1,9 @@
 package io.groundwork.agent.engine;
 
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.KafkaQuotas;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.PlannedFiles;
 import io.groundwork.agent.resource.PlannedTakeovers;
@@ -9,6 +11,8 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Takeover;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Computes the drift of resources. It has only a read-only view of the node, so it cannot write.
@@ -16,6 +20,7 @@ import java.io.IOException;
 public final class DriftDetector {
   private final NodeView view;
   private final KafkaTopics.Planned plannedTopics = new KafkaTopics.Planned();
+  private final Set<QuotaQuery.Quota> plannedQuotas = new HashSet<>();
 
   private final PlannedTakeovers takeovers = new PlannedTakeovers();
 
@@ -47,6 +52,9 @@ public final class DriftDetector {
             return drift;
           }
           planned.add(resource, view);
+          if (resource instanceof KafkaQuotas quotas) {
+            return quotas.observe(view, plannedQuotas);
+          }
           if (resource instanceof KafkaTopics topics) {
             return topics.observe(view, plannedTopics);
           }

@@ -8,9 +8,11 @@ import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The quotas of Kafka's users. Those that are not listed stay.
@@ -18,19 +20,38 @@ import java.util.Objects;
  * @param unit the unit of the broker on this node; while it does not run, nothing can be asked
  * @param brokers host:port of the brokers, separated by commas
  */
-public record KafkaQuotas(String unit, String brokers, List<Quota> quotas)
+public record KafkaQuotas(String unit, String brokers, Part part, List<Quota> quotas)
     implements KafkaResource {
   private static final String NONE = "none";
   private static final int READ_MILLIS = 15_000;
   private static final int CHANGE_MILLIS = 60_000;
 
+  /** Which differences the resource covers. */
+  public enum Part {
+    /**
+     * Limits that are raised or removed, because they may hold back the run's own checks. A cluster
+     * that does not answer has none, so that the run can go on and repair it.
+     */
+    RAISED,
+    ALL
+  }
+
   @Override
   public String id() {
-    return "quotas";
+    return part == Part.ALL ? "quotas" : "raised quotas";
   }
 
   @Override
   public Drift observe(NodeView node) throws IOException {
+    return observe(node, new HashSet<>());
+  }
+
+  /**
+   * Returns the drift that remains after the earlier resources of a plan.
+   *
+   * @param planned the quotas that these change; those of this resource are added
+   */
+  public Drift observe(NodeView node, Set<Quota> planned) throws IOException {
     UnitState broker = node.unit(unit);
     Map<String, String> present = new HashMap<>();
     String missing = NONE;
@@ -43,9 +64,19 @@ public record KafkaQuotas(String unit, String brokers, List<Quota> quotas)
     }
     Drift.Collector drift = new Drift.Collector();
     for (Quota quota : quotas) {
-      drift.compare(name(quota), present.getOrDefault(name(quota), missing), value(quota));
+      String seen = present.get(name(quota));
+      if (part == Part.ALL ? !planned.contains(quota) : seen != null && raises(quota, seen)) {
+        drift.compare(name(quota), seen == null ? missing : seen, value(quota));
+        if (part == Part.RAISED) {
+          planned.add(quota);
+        }
+      }
     }
     return drift.drift();
+  }
+
+  private static boolean raises(Quota quota, String seen) {
+    return quota.value() == null || Double.parseDouble(quota.value()) > Double.parseDouble(seen);
   }
 
   private static String name(Quota quota) {

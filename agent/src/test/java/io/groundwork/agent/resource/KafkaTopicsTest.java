@@ -186,9 +186,38 @@ class KafkaTopicsTest {
     Quota standard = new Quota(null, "consumer_byte_rate", "7");
     List<Quota> wanted = List.of(standard, new Quota("shop", "producer_byte_rate", null));
 
-    assertThat(words(apply(new KafkaQuotas(UNIT, "h:9092", wanted))))
+    assertThat(words(apply(new KafkaQuotas(UNIT, "h:9092", KafkaQuotas.Part.ALL, wanted))))
         .containsExactly(
             "default consumer_byte_rate: none -> 7", "user shop producer_byte_rate: 5 -> none");
     assertThat(cluster.quotas).containsExactly(kept, standard);
+  }
+
+  @Test
+  void limitsAreRaisedFirstAndAPlanShowsEachChangeOnce() {
+    cluster.quotas.add(new Quota(null, "controller_mutation_rate", "0.1"));
+    cluster.quotas.add(new Quota(null, "producer_byte_rate", "9"));
+    cluster.quotas.add(new Quota(null, "consumer_byte_rate", "9"));
+    List<Quota> wanted =
+        List.of(
+            new Quota(null, "controller_mutation_rate", null),
+            new Quota(null, "producer_byte_rate", "10"),
+            new Quota(null, "consumer_byte_rate", "8"),
+            new Quota(null, "request_percentage", "50"));
+    DriftDetector plan = new DriftDetector(machine.view());
+
+    assertThat(
+            words(
+                plan.observe(
+                    new KafkaQuotas(UNIT, "h:9092", KafkaQuotas.Part.RAISED, wanted),
+                    new PlannedFiles())))
+        .containsExactly(
+            "default controller_mutation_rate: 0.1 -> none", "default producer_byte_rate: 9 -> 10");
+    assertThat(
+            words(
+                plan.observe(
+                    new KafkaQuotas(UNIT, "h:9092", KafkaQuotas.Part.ALL, wanted),
+                    new PlannedFiles())))
+        .containsExactly(
+            "default consumer_byte_rate: 9 -> 8", "default request_percentage: none -> 50");
   }
 }

@@ -162,6 +162,7 @@ class ResourceRulesTest {
         new KafkaQuotas(
             "kafka.service",
             "10.77.0.11:9092",
+            KafkaQuotas.Part.ALL,
             List.of(new Quota("orders", "producer_byte_rate", "1000"))),
         new KafkaCertificate(
             "kafka.service",

@@ -23,6 +23,9 @@ public record QuotaSettings(
     @Setting(doc = "Partitions that the user may create or delete in a second, or none.")
         @Nullable NumberLimit controllerMutationRate) {
 
+  /** Kafka's name of the limit on new and deleted partitions. */
+  public static final String MUTATIONS = "controller_mutation_rate";
+
   /** Removes a limit from the cluster. */
   private static final String NONE = "none";
 
@@ -95,7 +98,7 @@ public record QuotaSettings(
       quotas.add(new Quota(user, "request_percentage", requestPercentage.value()));
     }
     if (controllerMutationRate != null) {
-      quotas.add(new Quota(user, "controller_mutation_rate", controllerMutationRate.value()));
+      quotas.add(new Quota(user, MUTATIONS, controllerMutationRate.value()));
     }
     return quotas;
   }

@@ -64,13 +64,11 @@ public final class KafkaPhases {
     List<Phase> later = new ArrayList<>(clusterChanges(brokers));
     later.addAll(topics.rest());
     if (!retention.needsSecondRound()) {
-      return TopicPhases.insertBeforeRestarts(
-          topics.settingsBefore(retention), phases(brokers, later));
+      return phases(topics.settingsBefore(retention), brokers, later);
     }
     later.add(0, restart("Lower retention", brokers, brokers.protocol().first(), false));
     later.addAll(0, topics.settingsBefore(retention));
-    return TopicPhases.insertBeforeRestarts(
-        topics.settings(), phases(retention.beforeGate(), later));
+    return phases(topics.settings(), retention.beforeGate(), later);
   }
 
   /**
@@ -80,8 +78,7 @@ public final class KafkaPhases {
    */
   public List<Phase> forTransition() {
     Brokers held = retention.beforeGate();
-    return TopicPhases.insertBeforeRestarts(
-        new TopicPhases(planContext, brokers).settings(), phases(held, clusterChanges(held)));
+    return phases(new TopicPhases(planContext, brokers).settings(), held, clusterChanges(held));
   }
 
   private List<Phase> clusterChanges(Brokers configured) {
@@ -97,8 +94,15 @@ public final class KafkaPhases {
       raise.add(certificates());
       raise.add(new ClusterAccounts(planContext.inventory(), brokers).phase());
     }
-    ClusterQuotas.phase(brokers).ifPresent(raise::add);
+    ClusterQuotas.phase(brokers, new ProduceAndConsume(brokers)).ifPresent(raise::add);
     return raise;
+  }
+
+  /** Returns the phases, with those that change the cluster before its brokers restart. */
+  private List<Phase> phases(List<Phase> topicSettings, Brokers configured, List<Phase> later) {
+    List<Phase> phases = new ArrayList<>(phases(configured, later));
+    ClusterQuotas.raisingPhase(brokers).ifPresent(raising -> phases.add(0, raising));
+    return TopicPhases.insertBeforeRestarts(topicSettings, phases);
   }
 
   /** Returns the same without the phases that change what the cluster stores. */

@@ -9,22 +9,28 @@ import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaQuotas;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.security.QuotaSettings;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The quotas of users, and their rights on the topics of the inventory. */
 class ClusterQuotasTest {
   private final PlanContextBuilder cluster = Kafka4Install.complete();
+
+  @TempDir Path folder;
 
   @Test
   void quotasGetKafkasNamesAndUnits() {
@@ -38,8 +44,7 @@ class ClusterQuotasTest {
           other: {}
         """);
 
-    Phase phase =
-        ClusterQuotas.phase(Brokers.of(cluster.planContext()).orElseThrow()).orElseThrow();
+    Phase phase = phase("Quotas");
     assertThat(((KafkaQuotas) phase.resourcesByHost().get("node1").get(0)).quotas())
         .containsExactly(
             new Quota(null, "producer_byte_rate", "1048576"),
@@ -47,6 +52,30 @@ class ClusterQuotasTest {
             new Quota("shop", "consumer_byte_rate", null),
             new Quota("shop", "request_percentage", "200"),
             new Quota("shop", "controller_mutation_rate", "0.5"));
+  }
+
+  private List<Phase> phases() {
+    cluster.set("/components/security/authority", folder.resolve("authority").toString());
+    PlanContextBuilder.component("security").preflight(cluster.planContext(), new Findings());
+    return cluster.phases(Broker.NAME);
+  }
+
+  private Phase phase(String title) {
+    return phases().stream().filter(each -> each.title().equals(title)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void limitsAreRaisedBeforeAnyGateAndTheTestTopicIsCreatedBeforeTheInventorysTopics() {
+    cluster
+        .set(
+            "/components/security",
+            "{encryption: none, default_quota: {controller_mutation_rate: 1}}")
+        .set("/components/kafka/topics", "{big: {partitions: 200}}");
+
+    assertThat(phases())
+        .map(Phase::title)
+        .containsSubsequence("Raise quotas", "Start", "Quotas", "Topics");
+    assertThat(phase("Quotas").gates()).map(Gate::name).containsExactly("produce and consume");
   }
 
   @ParameterizedTest
