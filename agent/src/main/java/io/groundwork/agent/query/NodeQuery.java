@@ -36,6 +36,7 @@ public sealed interface NodeQuery
         NodeQuery.DiskUsage,
         NodeQuery.DeletedReplicas,
         NodeQuery.TopicIds,
+        NodeQuery.Configuration,
         NodeQuery.SysctlOverrides,
         NodeQuery.Uncopied,
         NodeQuery.UnitWork,
@@ -224,6 +225,12 @@ public sealed interface NodeQuery
 
   /** Answered with {@link Answer.Tree}: the ids in these log directories by topic, with blanks. */
   record TopicIds(List<String> directories, int timeoutMillis) implements NodeQuery, ReadOnly {}
+
+  /**
+   * Reads a service's configuration file. Answered with {@link Answer.Text}, which may hold
+   * secrets.
+   */
+  record Configuration(String path, int timeoutMillis) implements NodeQuery, ReadOnly {}
 
   /**
    * Finds the files that give kernel settings another value after Groundwork's own files were read.

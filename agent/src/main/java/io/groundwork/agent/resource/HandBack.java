@@ -12,13 +12,20 @@ import java.util.Map;
  * come. Every step can be repeated, and the record is deleted last.
  *
  * @param unit Groundwork's unit, for example kafka.service
+ * @param accepted the former values whose consequences the user accepts, by property; the review
+ *     reads them
  */
-public record HandBack(String unit) implements Resource {
+public record HandBack(String unit, Map<String, String> accepted) implements Resource {
   private static final Duration START_LIMIT = Duration.ofMinutes(1);
 
   @Override
   public String id() {
     return "hand-back of " + unit;
+  }
+
+  /** Creates a hand-back that accepts nothing. */
+  public HandBack(String unit) {
+    this(unit, Map.of());
   }
 
   @Override

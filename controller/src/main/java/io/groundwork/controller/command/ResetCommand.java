@@ -2,6 +2,8 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.reset.ResetOperation;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,7 +24,8 @@ import picocli.CommandLine.ParentCommand;
           + " stays.",
       "",
       "An adopted cluster is handed back to its former installation, one member at a time, and"
-          + " goes on serving. This is refused after an upgrade or a migration."
+          + " goes on serving. This is refused after an upgrade or a migration, and if the"
+          + " former retention would delete messages."
     },
     footer = {
       "",
@@ -61,9 +64,19 @@ final class ResetCommand implements Callable<Integer> {
               + " --delete-data implies this.")
   private boolean noHandBack;
 
+  @Option(
+      names = "--accept",
+      paramLabel = "PROPERTY=VALUE",
+      description =
+          "Hand the cluster back although this value of the former installation deletes messages,"
+              + " such as log.retention.hours=72. The refusal names it. May be repeated.")
+  private Map<String, String> accepted = new LinkedHashMap<>();
+
   @Override
   public Integer call() {
     return new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL)
-        .run(new ResetOperation(!dryRun, deleteData, !noHandBack, TerminalPrompt.consent(yes)));
+        .run(
+            new ResetOperation(!dryRun, deleteData, !noHandBack, TerminalPrompt.consent(yes))
+                .accepting(accepted));
   }
 }

@@ -28,6 +28,8 @@ class ChangeSinceTakeoverTest {
           3.9.1 | log.dirs=/data                    | its data directories have changed
           3.9.1 | zookeeper.connect=zk1:2181        | its chroot has changed
           3.9.1 | listeners=PLAINTEXT://:6667       | its listeners have changed
+          3.9.1 | authorizer.class.name=a.B         | its authorizer has been switched off
+          3.9.1 | listener.security.protocol.map=PLAINTEXT:SSL | its listener PLAINTEXT has changed from SSL to PLAINTEXT
           3.9.1 | process.roles=broker              | its metadata have been migrated since the take-over
           """)
   void aBroker(String version, String line, String change) {
@@ -67,6 +69,32 @@ class ChangeSinceTakeoverTest {
             .with(line);
 
     assertThat(change("zookeeper", "/etc/zookeeper/zoo.cfg", former)).isEqualTo(change);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          authorizer.class.name          | kafka.security.authorizer.AclAuthorizer | its authorizer has been switched on
+          listener.security.protocol.map | CLIENTS:SSL,INSIDE:PLAINTEXT            | its listener CLIENTS has changed from PLAINTEXT to SSL
+          """)
+  void aProtectionThatWasAddedIsNotUndone(String property, String value, String change) {
+    String lines =
+        """
+        listeners=INSIDE://:9092,CLIENTS://:9094
+        inter.broker.listener.name=INSIDE
+        listener.security.protocol.map=CLIENTS:PLAINTEXT,INSIDE:PLAINTEXT
+        """;
+    String properties = "/components/kafka/properties/";
+    StartedProperties.parse(lines)
+        .forEach((name, text) -> cluster.set(properties + name, "'" + text + "'"));
+    cluster.set(properties + property, "'" + value + "'");
+    FormerProcessBuilder former =
+        FormerProcessBuilder.kafka(
+            "3.9.1", "log.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181/kafka\n" + lines);
+
+    assertThat(change("kafka", "/etc/kafka/server.properties", former)).isEqualTo(change);
   }
 
   @Test

@@ -87,6 +87,9 @@ public final class QueryHandler implements AutoCloseable {
     if (query instanceof NodeQuery.TopicIds topicIds) {
       return StoredTopicIds.answer(topicIds, new LiveView());
     }
+    if (query instanceof NodeQuery.Configuration file) {
+      return ConfigurationReader.answer(file, new LiveView());
+    }
     if (query instanceof NodeQuery.SysctlOverrides) {
       return new SysctlFiles(new LiveView()).answer((NodeQuery.SysctlOverrides) query);
     }

@@ -8,6 +8,9 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.PhaseList;
@@ -38,25 +41,42 @@ record HandBackPlan(List<ClusterPlan> plans) {
    * Plans the hand-back.
    *
    * @param members in the order of the playbook
+   * @param accepted the former values whose consequences the user accepts, by property
    */
   static HandBackPlan of(
-      RunContext context, PlanContext planContext, PhaseList install, List<AdoptedMember> members) {
+      RunContext context,
+      PlanContext planContext,
+      PhaseList install,
+      List<AdoptedMember> members,
+      Map<String, String> accepted) {
     Map<String, Map<String, List<Resource>>> work = new LinkedHashMap<>();
     for (AdoptedMember member : members) {
       work.computeIfAbsent(member.component(), name -> new LinkedHashMap<>())
-          .put(member.host().name(), List.of(new HandBack(member.target().unit())));
+          .put(member.host().name(), List.of(new HandBack(member.target().unit(), accepted)));
     }
     List<ClusterPlan> plans = new ArrayList<>();
     work.forEach(
         (component, resources) -> {
-          PhaseList phase = new PhaseList(List.of(phase(start(install, component), resources)));
-          ClusterPlan plan = new Planner(context).plan(phase, planContext);
+          List<Phase> phases = new ArrayList<>(guard(planContext, component, accepted));
+          phases.add(phase(start(install, component), resources));
+          ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), planContext);
           if (plan.hasDrift()) {
-
             plans.add(plan);
           }
         });
     return new HandBackPlan(plans);
+  }
+
+  /** Returns the phase whose gate asks the cluster again before brokers get a lower default. */
+  private static List<Phase> guard(
+      PlanContext planContext, String component, Map<String, String> accepted) {
+    return Brokers.of(planContext)
+        .filter(brokers -> component.equals(Broker.NAME))
+        .map(brokers -> RetentionChange.ofHandBack(planContext, brokers, accepted).gates())
+        .filter(gates -> !gates.isEmpty())
+        .map(gates -> new Phase(component, "Retention", false, Map.of(), null, gates))
+        .stream()
+        .toList();
   }
 
   private static Phase start(PhaseList install, String component) {

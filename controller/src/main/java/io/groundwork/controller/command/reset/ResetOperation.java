@@ -21,6 +21,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
 import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class ResetOperation implements Operation {
   private final @Nullable String data;
   private final boolean mayHandBack;
   private final UserConsent consent;
+  private Map<String, String> accepted = Map.of();
 
   /**
    * @param writes false to show the changes only
@@ -47,6 +49,12 @@ public final class ResetOperation implements Operation {
     this.data = data;
     this.mayHandBack = mayHandBack && data == null;
     this.consent = consent;
+  }
+
+  /** Accepts what these values of the former installation delete in a hand-back, by property. */
+  public ResetOperation accepting(Map<String, String> values) {
+    accepted = Map.copyOf(values);
+    return this;
   }
 
   @Override
@@ -141,7 +149,7 @@ public final class ResetOperation implements Operation {
     HandBackPlan handBack = HandBackPlan.NONE;
     if (handsBack) {
       checks.requireHandBack();
-      handBack = HandBackPlan.of(context, planContext, install, checks.members());
+      handBack = HandBackPlan.of(context, planContext, install, checks.members(), accepted);
     } else if (!mayHandBack) {
       checks.requireUninstall();
     }

@@ -1,8 +1,10 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HandBackValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -21,6 +23,8 @@ import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.component.kafka.process.PropertyClasses;
+import io.groundwork.controller.component.kafka.process.TakeoverValues;
+import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicChecks;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.inventory.Host;
@@ -28,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The live checks of brokers or controllers.
@@ -74,10 +79,25 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   public void checkChanges(
       Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
     Brokers brokers = Brokers.of(planContext).orElse(null);
-    if (brokers != null && component.equals(Broker.NAME)) {
+    HandBack handBack = HandBackValues.handBack(drifted).orElse(null);
+    if (handBack != null) {
+      checkHandBack(handBack, nodeQueries, findings);
+    } else if (brokers != null && component.equals(Broker.NAME)) {
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
     }
+  }
+
+  /** The members get the files of the former installation, whatever the inventory says. */
+  private void checkHandBack(HandBack handBack, NodeQueries nodeQueries, Findings findings) {
+    boolean isBroker = component.equals(Broker.NAME);
+    String file = isBroker ? Broker.PROPERTIES : Controllers.PROPERTIES;
+    new HandBackValues(component, file, TakeoverValues::goingBack)
+        .report(planContext, handBack, nodeQueries, findings);
+    Brokers.of(planContext)
+        .filter(brokers -> isBroker)
+        .map(brokers -> RetentionChange.ofHandBack(planContext, brokers, handBack.accepted()))
+        .ifPresent(retention -> retention.check(Set.of(), nodeQueries, findings));
   }
 
   @Override

@@ -1,22 +1,52 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ClassesFound;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HandBackValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PropertyChange;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Looks for the classes that a member's properties name, before the member stops. */
+/** Checks the properties with which members start: their classes, and what a hand-back changes. */
 record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
   /** The properties without whose class a member does not start. */
   private static final List<String> CLASSES =
       List.of("serverCnxnFactory", "metricsProvider.className", "watchManagerName");
+
+  /** Properties with several spellings. A hand-back is refused if their meaning has changed. */
+  private static final String COMPARED_ELSEWHERE = "server\\..*|clientPort|dynamicConfigFile";
+
+  @Override
+  public void checkChanges(
+      Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
+    HandBackValues values =
+        new HandBackValues(ZooKeeper.NAME, ZooKeeperPhases.CFG, ZooKeeperLiveChecks::goingBack);
+    HandBackValues.handBack(drifted)
+        .ifPresent(handBack -> values.report(planContext, handBack, nodeQueries, findings));
+  }
+
+  private static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {
+    Map<String, String> restored = former.propertiesWithWantedData();
+    return Stream.concat(started.keySet().stream(), restored.keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(name -> !name.matches(COMPARED_ELSEWHERE))
+        .map(name -> new PropertyChange(name, started.get(name), restored.get(name)))
+        .filter(change -> !Objects.equals(change.before(), change.after()))
+        .toList();
+  }
 
   @Override
   public void checkStart(

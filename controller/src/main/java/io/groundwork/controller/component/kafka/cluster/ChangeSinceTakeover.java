@@ -43,7 +43,34 @@ public final class ChangeSinceTakeover {
     if (!Objects.equals(root(now), root(then))) {
       return "its chroot has changed";
     }
-    return listeners(now).equals(listeners(then)) ? null : "its listeners have changed";
+    return listeners(now).equals(listeners(then))
+        ? protection(now, then)
+        : "its listeners have changed";
+  }
+
+  /** Returns the change of encryption, login or rights that the former files would undo. */
+  private static @Nullable String protection(RunningProcess now, RunningProcess then) {
+    KeptListeners started = new KeptListeners(now.properties().values());
+    KeptListeners restored = new KeptListeners(then.properties().values());
+    for (KeptListener listener : started.bound()) {
+      String from = protocol(restored, listener);
+      String to = protocol(started, listener);
+      if (!from.equals(to)) {
+        return "its listener " + listener.name() + " has changed from " + from + " to " + to;
+      }
+    }
+    return hasAuthorizer(now) == hasAuthorizer(then)
+        ? null
+        : "its authorizer has been switched " + (hasAuthorizer(now) ? "on" : "off");
+  }
+
+  /** A controller's listener needs no entry in the map of protocols. */
+  private static String protocol(KeptListeners all, KeptListener listener) {
+    return Objects.requireNonNullElse(all.protocol(listener.name()), KeptListeners.PLAINTEXT);
+  }
+
+  private static boolean hasAuthorizer(RunningProcess process) {
+    return !process.properties().list(RunningProcess.AUTHORIZER).isEmpty();
   }
 
   private static Set<String> directories(RunningProcess process) {

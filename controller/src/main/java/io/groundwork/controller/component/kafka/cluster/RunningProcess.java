@@ -36,6 +36,9 @@ public record RunningProcess(
   /** The property with which ZooKeeper gives a broker without an id one above 1000. */
   public static final String GENERATED_IDS = "broker.id.generation.enable";
 
+  /** The property with the class that checks the rights of clients. */
+  static final String AUTHORIZER = "authorizer.class.name";
+
   private static final String ROLES = "process.roles";
 
   /** The beginnings of the lines that are read. None of them holds a secret. */
@@ -54,6 +57,7 @@ public record RunningProcess(
           "zookeeper.connect=",
           "log.retention.",
           "log.cleanup.policy",
+          AUTHORIZER + "=",
           ROLES,
           MIGRATION,
           Controllers.VOTERS,

@@ -1,11 +1,13 @@
 package io.groundwork.controller.component.kafka.process;
 
-import io.groundwork.agent.secret.SecretWords;
+import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.PropertyChange;
+import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,24 +36,33 @@ public final class TakeoverValues {
       Map<String, String> after,
       Version version) {
     HostCheck check = new HostCheck(findings, host, "takeover-values");
-    List<String> changes = changes(before, after, version);
+    List<PropertyChange> changes = changes(before, after, version);
     if (changes.isEmpty()) {
       check.pass("the same values as the former process");
     }
-    for (String change : changes) {
+    for (PropertyChange change : changes) {
       check.warning(
-          change,
+          change.toString(),
           "the value changes when the process is taken over",
           "If that is not intended, set the former value in the inventory.");
     }
   }
 
-  private static List<String> changes(
+  /** Returns the values that change when a process goes back to its former installation. */
+  public static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {
+    Version version = ServiceStartRecord.parseVersion(former.version().replaceAll("-.*", ""));
+    // A hand-back to an unknown version is refused.
+    return version == null
+        ? List.of()
+        : changes(started, former.propertiesWithWantedData(), version);
+  }
+
+  private static List<PropertyChange> changes(
       Map<String, String> before, Map<String, String> after, Version version) {
     Set<String> names = new TreeSet<>(before.keySet());
     names.addAll(after.keySet());
     names.removeAll(COMPARED_ELSEWHERE);
-    List<String> changes = new ArrayList<>();
+    List<PropertyChange> changes = new ArrayList<>();
     for (String name : names) {
       if (name.equals(KeptListeners.ADVERTISED) && onlyWritesDownNames(before, after)) {
         continue;
@@ -59,10 +70,7 @@ public final class TakeoverValues {
       String former = KafkaProperties.inForce(before, name, version);
       String wanted = KafkaProperties.inForce(after, name, version);
       if (KafkaProperties.isRead(name, version) && !isSame(name, former, wanted)) {
-        changes.add(
-            SecretWords.isNameOfSecret(name) || name.endsWith("jaas.config")
-                ? name + " will have another value"
-                : name + " is " + shown(former) + ", and will be " + shown(wanted));
+        changes.add(new PropertyChange(name, former, wanted));
       }
     }
     return changes;
@@ -109,9 +117,5 @@ public final class TakeoverValues {
 
   private static Set<String> parts(String connect) {
     return new HashSet<>(Arrays.asList(connect.split("[,/\\s]+", 0)));
-  }
-
-  private static String shown(@Nullable String value) {
-    return value == null ? "not set" : value;
   }
 }

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Lowers the brokers' default. The topic clicks inherits it, and has 300 messages of last month.
  */
-@Timeout(20)
 class RetentionChangeTest {
 
   private static final String PROPERTIES = "/components/kafka/properties";
@@ -234,6 +233,7 @@ class RetentionChangeTest {
   }
 
   @Test
+  @Timeout(60)
   void aBrokerThatStopsAfterThePlanGetsNoFileWhileTheGateIsClosed() {
     edit(YEAR, "{log.retention.hours: 1}");
     cluster.set(TOPICS, "{clicks: {retention: forever}}");

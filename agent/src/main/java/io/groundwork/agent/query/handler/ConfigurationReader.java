@@ -1,0 +1,25 @@
+package io.groundwork.agent.query.handler;
+
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.ResourceErrors;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** Reads the configuration file of a service. */
+final class ConfigurationReader {
+
+  private static final int MOST = 1 << 20;
+
+  private ConfigurationReader() {}
+
+  static Answer answer(NodeQuery.Configuration query, NodeView view) {
+    try {
+      return new Answer.Text(new String(view.read(query.path(), MOST), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      return new Answer.Failure(
+          query.path() + " cannot be read: " + ResourceErrors.describe(e), true);
+    }
+  }
+}
