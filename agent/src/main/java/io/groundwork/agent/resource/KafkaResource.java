@@ -4,7 +4,12 @@ import io.groundwork.agent.node.UnitState;
 
 /** A state of a running Kafka process or cluster, which the probe changes. */
 public sealed interface KafkaResource extends Resource
-    permits KafkaAccounts, KafkaCertificate, KafkaClusterSettings, KafkaQuotas, KafkaTopics {
+    permits KafkaAcceptances,
+        KafkaAccounts,
+        KafkaCertificate,
+        KafkaClusterSettings,
+        KafkaQuotas,
+        KafkaTopics {
   /** The text that a plan shows for a value that the brokers did not report. */
   String UNANSWERED = "unknown, the cluster did not answer";
 

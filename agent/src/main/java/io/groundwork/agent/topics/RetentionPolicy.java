@@ -58,6 +58,11 @@ public record RetentionPolicy(long millis, long bytes, String cleanup) {
     return deletes() ? bytes : UNLIMITED;
   }
 
+  /** Checks whether it deletes messages by their age or size at all. */
+  boolean expires() {
+    return maxAge() != UNLIMITED || maxSize() != UNLIMITED;
+  }
+
   /** Checks whether this policy deletes messages that two others both keep. */
   public boolean keepsLessThanBoth(RetentionPolicy one, RetentionPolicy other) {
     return maxAge() < Math.min(one.maxAge(), other.maxAge())

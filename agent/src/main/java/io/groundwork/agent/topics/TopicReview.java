@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Finds the risks of changing topics. The plan shows them, and the agent looks again right before
@@ -21,7 +22,7 @@ public final class TopicReview {
   private final Moment moment;
   private final List<TopicRisk> risks = new ArrayList<>();
   private final List<TopicChange> toValidate = new ArrayList<>();
-  private final Map<String, PolicyChange> policies = new HashMap<>();
+  private final Map<String, PolicyChange> policies = new TreeMap<>();
   private final Map<String, WantedTopic> wanted = new HashMap<>();
 
   /** When the review takes place. */
@@ -101,7 +102,14 @@ public final class TopicReview {
     reader
         .rejections(toValidate)
         .forEach((name, why) -> all.add(new TopicRisk.Rejected(name, why)));
-    for (Map.Entry<String, Deletion> each : reader.deletions(policies).entrySet()) {
+    Map<String, Deletion> deletions = reader.deletions(policies);
+    policies.forEach(
+        (topic, policy) -> {
+          if (!deletions.containsKey(topic) && beginsToExpire(policy)) {
+            all.add(new TopicRisk.ExpiringKeys(topic, limit(policy.wanted())));
+          }
+        });
+    for (Map.Entry<String, Deletion> each : deletions.entrySet()) {
       PolicyChange policy = Objects.requireNonNull(policies.get(each.getKey()));
       List<RiskyValue> causes = policy.wanted().stricterThan(policy.former());
       boolean isAccepted =
@@ -109,5 +117,15 @@ public final class TopicReview {
       all.add(new TopicRisk.DeletedMessages(each.getKey(), each.getValue(), causes, !isAccepted));
     }
     return all;
+  }
+
+  private static boolean beginsToExpire(PolicyChange policy) {
+    return policy.former().compacts() && !policy.former().expires() && policy.wanted().expires();
+  }
+
+  private static String limit(RetentionPolicy policy) {
+    return policy.maxAge() == RetentionPolicy.UNLIMITED
+        ? "above " + policy.maxSize() + " bytes in a partition"
+        : "after " + TopicWords.retention(policy.maxAge());
   }
 }

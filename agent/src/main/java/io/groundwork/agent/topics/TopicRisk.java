@@ -67,6 +67,23 @@ public sealed interface TopicRisk {
     }
   }
 
+  /**
+   * A topic that only compacted begins to delete, but has nothing to delete yet.
+   *
+   * @param limit from when on it deletes, in words
+   */
+  record ExpiringKeys(String topic, String limit) implements TopicRisk {
+    @Override
+    public boolean isRefusal() {
+      return false;
+    }
+
+    @Override
+    public String summary() {
+      return topic + " is compacted, and its keys will now expire " + limit;
+    }
+  }
+
   /** Kafka's own validation has failed. */
   record Rejected(String topic, String reason) implements TopicRisk {
     @Override

@@ -3,6 +3,7 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.QuotaQuery.Quota;
+import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.WantedTopic;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,6 +134,9 @@ class GoldenCasesTest {
       if (of.contains("WantedTopic")) {
         return items.stream().map(GoldenCasesTest::topic).toList();
       }
+      if (of.contains("Acceptance")) {
+        return items.stream().map(GoldenCasesTest::acceptance).toList();
+      }
       if (of.contains("Quota")) {
         return items.stream().map(GoldenCasesTest::quota).toList();
       }
@@ -165,6 +169,12 @@ class GoldenCasesTest {
   private static WantedTopic topic(String text) {
     String[] parts = text.split(":", -1);
     return new WantedTopic(parts[0], Integer.valueOf(parts[1]), null, Map.of(), List.of());
+  }
+
+  /** Parses {@code TOPIC:SETTING:VALUE}. */
+  private static Acceptance acceptance(String text) {
+    String[] parts = text.split(":", -1);
+    return new Acceptance(parts[0], parts[1], parts[2], 1);
   }
 
   /** Parses {@code USER:KIND:VALUE}. */

@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.WantedTopic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,6 +160,11 @@ class ResourceRulesTest {
             KafkaTopics.Route.OWN_BROKER,
             KafkaTopics.Part.ALL,
             List.of(new WantedTopic("orders", 2, 3, Map.of("retention.ms", "1000"), List.of()))),
+        new KafkaAcceptances(
+            "kafka.service",
+            "10.77.0.11:9092",
+            KafkaTopics.Route.OWN_BROKER,
+            List.of(new Acceptance("orders", "retention.ms", "1000", 1))),
         new KafkaQuotas(
             "kafka.service",
             "10.77.0.11:9092",

@@ -51,6 +51,7 @@ import io.groundwork.controller.component.kafka.migration.MigrationValidation;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.process.Plugins;
+import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -111,6 +112,7 @@ public final class KafkaComponent implements ClusteredComponent {
             .evidence(BrokerId.paths(host))
             .evidence(LogDirectoryChange.evidence(settings))
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
+            .evidence(List.of(UsedAcceptances.EVIDENCE))
             .evidence(RunningProcess.evidence(Broker.UNIT, Broker.PROPERTIES));
     requirements.evidence(Broker.keptFiles(host).evidence());
     if (settings.combined()) {

@@ -24,6 +24,16 @@ final class RiskFindings {
     if (risk instanceof TopicRisk.MorePartitions more) {
       return morePartitions(more, topic);
     }
+    if (risk instanceof TopicRisk.ExpiringKeys) {
+      return new Finding(
+          null,
+          RETENTION,
+          Level.WARNING,
+          risk.summary(),
+          "compaction kept the last message of each key for ever; none is due for deletion yet",
+          "If the keys must stay, keep cleanup: compact.",
+          false);
+    }
     if (risk instanceof TopicRisk.FewerPartitions fewer) {
       return finding(
           risk,
@@ -70,7 +80,9 @@ final class RiskFindings {
         RETENTION,
         level(risk),
         risk.summary() + size(deletion),
-        why,
+        risk.causes().stream().anyMatch(topic::hasUsedUp)
+            ? why + "; its entry in accept has been used before, and accepts no further loss"
+            : why,
         risk.isRefusal()
             ? accept(topic, risk.causes())
             : "No action needed: accepted in the topic's accept.",
@@ -96,7 +108,7 @@ final class RiskFindings {
     return "If this is intended, add to kafka.topics."
         + topic.name()
         + ": accept: ["
-        + entries(topic, values)
+        + values.stream().map(topic::nextAcceptance).collect(Collectors.joining(", "))
         + "]";
   }
 

@@ -15,11 +15,11 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,10 +106,10 @@ public final class TopicChecks {
         spares.addExisting(topic, state);
       }
     }
-    Map<String, TopicSettings> listed = TopicSettings.of(planContext.inventory());
+    Map<String, ListedTopic> listed = new HashMap<>();
+    ListedTopic.all(planContext).forEach(each -> listed.put(each.name(), each));
     for (TopicRisk risk : review.risks()) {
-      TopicSettings settings = Objects.requireNonNull(listed.get(risk.topic()));
-      findings.add(RiskFindings.of(risk, new ListedTopic(risk.topic(), settings)));
+      findings.add(RiskFindings.of(risk, Objects.requireNonNull(listed.get(risk.topic()))));
     }
   }
 

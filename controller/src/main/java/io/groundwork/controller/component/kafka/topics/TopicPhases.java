@@ -1,9 +1,11 @@
 package io.groundwork.controller.component.kafka.topics;
 
+import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.KafkaTopics.Part;
 import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.WantedTopic;
 import io.groundwork.controller.component.Gate;
@@ -26,11 +28,13 @@ public final class TopicPhases {
 
   private final Brokers brokers;
   private final List<WantedTopic> topics;
+  private final List<Acceptance> acceptances;
 
   public TopicPhases(PlanContext planContext, Brokers brokers) {
     this.brokers = brokers;
-    this.topics =
-        ListedTopic.all(planContext.inventory()).stream().map(ListedTopic::wanted).toList();
+    List<ListedTopic> listed = ListedTopic.all(planContext);
+    this.topics = listed.stream().map(ListedTopic::wanted).toList();
+    this.acceptances = listed.stream().flatMap(each -> each.acceptances().stream()).toList();
   }
 
   /** Returns the phase before any restart that repairs need not wait for; none without topics. */
@@ -89,11 +93,14 @@ public final class TopicPhases {
             .anyMatch(
                 each -> each.process().isListening() && !each.name().equals(brokers.queryHost()));
     Route route = doOthersRun ? Route.ANY_BROKER : Route.OWN_BROKER;
-    List<Resource> resources =
-        TopicReader.batches(topics).stream()
-            .<Resource>map(
-                some -> new KafkaTopics(Broker.UNIT, brokers.servers(), route, part, some))
-            .toList();
+    List<Resource> resources = new ArrayList<>();
+    for (List<WantedTopic> some : TopicReader.batches(topics)) {
+      resources.add(new KafkaTopics(Broker.UNIT, brokers.servers(), route, part, some));
+    }
+    if (!acceptances.isEmpty()) {
+      // In every phase, so that a run that ends during its restarts has recorded what it used.
+      resources.add(new KafkaAcceptances(Broker.UNIT, brokers.servers(), route, acceptances));
+    }
     Map<String, List<Resource>> work =
         topics.isEmpty() ? Map.of() : Map.of(brokers.queryHost(), resources);
     return List.of(new Phase(Broker.NAME, title, false, work, null, gates));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.Difference;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
@@ -105,6 +106,56 @@ class TopicChecksTest {
   void acceptingOneValueDoesNotAcceptTheNext() {
     assertThat(FindingText.errors(plan("{clicks: {retention: 1h, accept: [retention/1d]}}")))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          retention: 1d                        | retention/24h         | retention/1d           | retention.ms 86400000
+          properties: {retention.bytes: 60000} | retention.bytes/60000 | retention.bytes/60000  | retention.bytes 60000
+          cleanup: [delete, compact]           | cleanup/delete+compact | cleanup/compact+delete | cleanup.policy compact,delete
+          """)
+  void anEntryThatHasBeenUsedAcceptsNoLaterLoss(
+      String edit, String entry, String plain, String stored) {
+    String record = "used=clicks " + stored + " 1\nused=other " + stored + " 2";
+    cluster.facts("node3").file(UsedAcceptances.EVIDENCE, record);
+
+    assertThat(plan("{clicks: {" + edit + ", accept: [" + entry + "]}}"))
+        .map(TopicChecksTest::text)
+        .singleElement()
+        .asString()
+        .startsWith("ERROR clicks would lose")
+        .contains("has been used before")
+        .endsWith("accept: [" + plain + "/2]");
+    assertThat(FindingText.errors(plan("{clicks: {" + edit + ", accept: [" + entry + "/2]}}")))
+        .isEmpty();
+    assertThat(cluster.validate().messagesWithPlace()).isEmpty();
+    assertThat(cluster.resources("kafka", "node1"))
+        .filteredOn(KafkaAcceptances.class::isInstance)
+        .map(each -> ((KafkaAcceptances) each).entries().get(0).key())
+        .containsExactly("clicks " + stored + " 2", "clicks " + stored + " 2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cleanup: delete                                                       | after 7d
+          cleanup: [compact, delete], retention: 30d                            | after 30d
+          cleanup: delete, retention: forever, properties: {retention.bytes: 999999} | above 999999 bytes in a partition
+          """)
+  void aYoungCompactedTopicThatBeginsToDeleteIsAWarning(String edit, String limit) {
+    kafka.topic("clicks").own.put("cleanup.policy", "compact");
+
+    assertThat(plan("{clicks: {" + edit + "}}"))
+        .map(TopicChecksTest::text)
+        .singleElement()
+        .asString()
+        .startsWith("WARNING clicks is compacted, and its keys will now expire " + limit + " |");
+    assertThat(plan("{clicks: {cleanup: delete, retention: forever}}")).isEmpty();
   }
 
   @Test
