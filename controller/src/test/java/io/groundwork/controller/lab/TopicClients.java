@@ -1,14 +1,19 @@
 package io.groundwork.controller.lab;
 
+import io.groundwork.controller.load.LostMessagesError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -81,6 +86,47 @@ final class TopicClients implements AutoCloseable {
   String setting(String topic, String name) throws ExecutionException, InterruptedException {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     return admin.describeConfigs(List.of(resource)).values().get(resource).get().get(name).value();
+  }
+
+  /** Changes a setting of a topic, and waits until a broker reports it. */
+  void set(String topic, String name, String value) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    AlterConfigOp change =
+        new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+    admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+    await(() -> value.equals(setting(topic, name)), topic + " did not get its " + name);
+  }
+
+  /** Waits until Kafka has deleted all messages of the first partition. */
+  void awaitEmpty(String topic) throws Exception {
+    await(() -> messages(topic) == 0, topic + " still has messages");
+  }
+
+  private static void await(Callable<Boolean> condition, String failure) throws Exception {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    while (!condition.call()) {
+      if (System.nanoTime() > end) {
+        throw new AssertionError(failure);
+      }
+      Thread.sleep(100);
+    }
+  }
+
+  /** Returns the number of messages in the first partition. */
+  private long messages(String topic) throws ExecutionException, InterruptedException {
+    return offset(topic, OffsetSpec.latest()) - offset(topic, OffsetSpec.earliest());
+  }
+
+  private long offset(String topic, OffsetSpec which)
+      throws ExecutionException, InterruptedException {
+    TopicPartition first = new TopicPartition(topic, 0);
+    return admin.listOffsets(Map.of(first, which)).partitionResult(first).get().offset();
+  }
+
+  /** Fails for good if the first partition has fewer messages. */
+  void assertKept(String topic, int count) throws ExecutionException, InterruptedException {
+    long left = messages(topic);
+    LostMessagesError.throwIfAny(count - left, topic + " has " + left + " of " + count);
   }
 
   /** Returns the quotas by user; the default has the name null. */
