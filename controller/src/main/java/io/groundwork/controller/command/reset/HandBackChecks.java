@@ -1,16 +1,10 @@
 package io.groundwork.controller.command.reset;
 
-import io.groundwork.agent.takeover.DataPlace;
-import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.AdoptedMember.State;
 import io.groundwork.controller.engine.RunContext;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the reset of an adopted cluster, before the first change, if it would break the cluster
@@ -23,7 +17,7 @@ record HandBackChecks(RunContext context, PlanContext planContext, List<AdoptedM
   private static final String UNINSTALL =
       " To stop the cluster and remove Groundwork's installation, add --no-hand-back.";
 
-  /** Checks that the former installation can run every member as it is now. */
+  /** Checks that every member is selected, and has a place in the former installation. */
   void requireHandBack() {
     if (!members.stream().allMatch(this::isSelected)) {
       throw context.refuse(
@@ -31,16 +25,6 @@ record HandBackChecks(RunContext context, PlanContext planContext, List<AdoptedM
           REFUSED,
           "an adopted cluster is handed back only as a whole",
           "Nothing was changed. Omit --limit and --only.");
-    }
-    for (AdoptedMember member : members) {
-      String change = changeSinceTakeover(member);
-      if (change != null) {
-        throw context.refuse(
-            member.host().name(),
-            REFUSED,
-            "the former installation can no longer run " + member.component() + ": " + change,
-            "Nothing was changed." + UNINSTALL);
-      }
     }
     for (AdoptedMember member : members) {
       if (member.state() == State.ADDED || member.state() == State.DELETED) {
@@ -76,23 +60,5 @@ record HandBackChecks(RunContext context, PlanContext planContext, List<AdoptedM
   boolean isSelected(AdoptedMember member) {
     return context.scope().changeableHosts().contains(member.host().name())
         && context.scope().selectedComponents().contains(member.component());
-  }
-
-  private @Nullable String changeSinceTakeover(AdoptedMember member) {
-    FormerMember former = member.former();
-    if (member.state() != State.TAKEN_OVER || former == null) {
-      return null;
-    }
-    String change =
-        context.runInputs().components().get(member.component())
-                instanceof ClusteredComponent clustered
-            ? clustered.changeSinceTakeover(planContext, member.host(), former)
-            : null;
-    Set<String> then = new TreeSet<>(former.data().stream().map(DataPlace::wanted).toList());
-    return change != null || then.equals(Set.copyOf(member.target().directories()))
-        ? change
-        : "it was taken over with its data in "
-            + String.join(", ", then)
-            + ", but the inventory has other directories";
   }
 }

@@ -20,8 +20,8 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

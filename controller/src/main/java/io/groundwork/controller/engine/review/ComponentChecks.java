@@ -86,7 +86,11 @@ public record ComponentChecks(RunContext context) {
    *
    * @param losses receives the sentences for the question
    */
-  List<Finding> changes(ClusterPlan plan, Collection<String> losses) {
+  List<? extends Event> changes(ClusterPlan plan, Collection<String> losses) {
+    Event.Failed obstacle = new HandBackObstacles(context.runInputs(), plan).first().orElse(null);
+    if (obstacle != null) {
+      return List.of(obstacle);
+    }
     List<Consumer<Findings>> checks = new ArrayList<>();
     for (Component component : components()) {
       Map<Resource, Drift> drifted = plan.drifted(component.schema().name());

@@ -75,16 +75,20 @@ record DefaultRetention(
               "they do not have these settings yet, and this run does not change them first"));
     }
     try {
-      Optional<Finding> refusal = unacceptedLoss(states, reader);
-      (refusal.isPresent() ? refusal : acceptedLoss(states, reader)).ifPresent(findings::add);
+      Finding refusal = unacceptedLoss(states, reader).orElse(null);
+      if (refusal != null) {
+        findings.add(refusal);
+      } else if (lower.hasAcceptedPart()) {
+        warn(deletions(states, lower.change(), reader), findings);
+      }
     } catch (IOException e) {
-      findings.add(uncounted(String.valueOf(e.getMessage()), start));
+      reportUncounted(String.valueOf(e.getMessage()), start, findings);
     }
   }
 
   /** Checks what can be said while the topics are unknown. */
   void checkUnread(String reason, Start start, Findings findings) {
-    findings.add(uncounted(reason, start));
+    reportUncounted(reason, start, findings);
     if (start == Start.DIRECT && !possiblyLate().isEmpty()) {
       findings.add(
           tooEarly(
@@ -129,11 +133,18 @@ record DefaultRetention(
             finding(Level.ERROR, loss(lost), lower.reason() + "; " + topics(lost), lower.advice()));
   }
 
-  private Optional<Finding> acceptedLoss(Map<String, TopicState> states, TopicReader reader)
-      throws IOException {
-    Map<String, Deletion> lost =
-        lower.hasAcceptedPart() ? deletions(states, lower.change(), reader) : Map.of();
-    return lost.isEmpty() ? Optional.empty() : Optional.of(warning(loss(lost), topics(lost)));
+  private void warn(Map<String, Deletion> lost, Findings findings) {
+    if (!lost.isEmpty()) {
+      findings.add(warning(loss(lost), topics(lost)));
+      findings.addLoss(
+          "Kafka will delete "
+              + total(lost).count()
+              + " for good, by "
+              + lower.subject()
+              + ": "
+              + counts(lost)
+              + ".");
+    }
   }
 
   private Map<String, Deletion> deletions(
@@ -167,17 +178,24 @@ record DefaultRetention(
   }
 
   private String loss(Map<String, Deletion> deletions) {
-    Deletion all = deletions.values().stream().reduce(Deletion.NOTHING, Deletion::plus);
+    Deletion all = total(deletions);
     return lower.subject() + " would delete " + all.count() + RiskFindings.size(all);
   }
 
+  private static Deletion total(Map<String, Deletion> deletions) {
+    return deletions.values().stream().reduce(Deletion.NOTHING, Deletion::plus);
+  }
+
   private static String topics(Map<String, Deletion> deletions) {
-    return "these topics have no setting of their own: "
-        + Format.shortList(
-            deletions.entrySet().stream()
-                .sorted(Comparator.comparingLong(each -> -each.getValue().messages()))
-                .map(each -> each.getKey() + " (" + each.getValue().messages() + ")")
-                .toList());
+    return "these topics have no setting of their own: " + counts(deletions);
+  }
+
+  private static String counts(Map<String, Deletion> deletions) {
+    return Format.shortList(
+        deletions.entrySet().stream()
+            .sorted(Comparator.comparingLong(each -> -each.getValue().messages()))
+            .map(each -> each.getKey() + " (" + each.getValue().messages() + ")")
+            .toList());
   }
 
   private Finding tooEarly(List<String> topics, String why) {
@@ -188,6 +206,16 @@ record DefaultRetention(
             + Format.shortList(topics),
         why,
         lower.adviceForLateTopics());
+  }
+
+  private void reportUncounted(String why, Start start, Findings findings) {
+    findings.add(uncounted(why, start));
+    if (lower.hasAcceptedPart()) {
+      findings.addLoss(
+          "Kafka will delete the messages that "
+              + lower.subject()
+              + " does not keep; they cannot be counted now.");
+    }
   }
 
   private Finding uncounted(String why, Start start) {

@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.TopicReview;
 import io.groundwork.agent.topics.TopicRisk;
+import io.groundwork.agent.topics.TopicWords;
 import io.groundwork.agent.topics.WantedTopic;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
@@ -19,6 +20,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,8 @@ public final class TopicChecks {
   private final Brokers brokers;
   private final Map<String, WantedTopic> changing = new TreeMap<>();
   private final Set<String> changedFirst = new TreeSet<>();
+  private final List<String> withFewerMessages = new ArrayList<>();
+  private final List<String> withFewerReplicas = new ArrayList<>();
 
   /**
    * @param drifted the resources that the plan changes
@@ -62,6 +66,7 @@ public final class TopicChecks {
   /** Adds the findings. */
   public void check(NodeQueries nodeQueries, Findings findings) {
     checkTopics(nodeQueries, findings);
+    stateLosses(findings);
     RetentionChange.of(planContext, brokers).check(changedFirst, nodeQueries, findings);
   }
 
@@ -75,7 +80,7 @@ public final class TopicChecks {
         try {
           review(some, ClusterTopics.reader(brokers, nodeQueries), spares, findings);
         } catch (IOException e) {
-          findings.add(unreviewed(some, String.valueOf(e.getMessage())));
+          reportUnreviewed(some, String.valueOf(e.getMessage()), findings);
         }
       }
     } else if (brokers.isNew(planContext)) {
@@ -83,7 +88,7 @@ public final class TopicChecks {
           .filter(topic -> !TopicState.INTERNAL.contains(topic.name()))
           .forEach(spares::addNew);
     } else {
-      findings.add(unreviewed(List.copyOf(changing.values()), "no broker is running"));
+      reportUnreviewed(List.copyOf(changing.values()), "no broker is running", findings);
     }
     spares.findings().forEach(findings::add);
   }
@@ -100,6 +105,13 @@ public final class TopicChecks {
         continue;
       }
       review.add(topic, change);
+      Integer replicas = change.replicas();
+      if (state != null
+          && replicas != null
+          && state.partitions().stream().anyMatch(each -> each.replicas().size() > replicas)) {
+        withFewerReplicas.add(
+            topic.name() + " (from " + TopicWords.replicas(state) + " to " + replicas + ")");
+      }
       if (state == null) {
         spares.addNew(topic);
       } else if (change.settings().containsKey(TopicState.MIN_IN_SYNC)) {
@@ -110,6 +122,34 @@ public final class TopicChecks {
     ListedTopic.all(planContext).forEach(each -> listed.put(each.name(), each));
     for (TopicRisk risk : review.risks()) {
       findings.add(RiskFindings.of(risk, Objects.requireNonNull(listed.get(risk.topic()))));
+      if (risk instanceof TopicRisk.DeletedMessages deleted && !risk.isRefusal()) {
+        withFewerMessages.add(risk.topic() + " (" + deleted.deletion().count() + ")");
+      }
+    }
+  }
+
+  /** Adds what the changes delete to the question. */
+  private void stateLosses(Findings findings) {
+    if (!withFewerMessages.isEmpty()) {
+      findings.addLoss(
+          "Kafka will delete messages of " + Format.shortList(withFewerMessages) + " for good.");
+    }
+    if (!withFewerReplicas.isEmpty()) {
+      findings.addLoss(
+          "Topics get fewer replicas, and the other copies of their messages are deleted: "
+              + Format.shortList(withFewerReplicas)
+              + ".");
+    }
+  }
+
+  /** Reports topics that cannot be read. Those listed with few replicas may have more now. */
+  private void reportUnreviewed(List<WantedTopic> topics, String why, Findings findings) {
+    findings.add(unreviewed(topics, why));
+    for (WantedTopic topic : topics) {
+      Integer replicas = topic.replicas();
+      if (replicas != null && replicas < brokers.replication()) {
+        withFewerReplicas.add(topic.name() + " (to " + replicas + ", if it has more)");
+      }
     }
   }
 

@@ -246,6 +246,7 @@ class RetentionChangeTest {
     scenario.run(
         context -> {
           PlanContext planned = new Preflight(context).preparePlanContext(Access.CHANGE);
+          context.sessionPool().allowChanges();
           new StageRunner(context).finish(new Planner(context).plan(planned));
         });
 

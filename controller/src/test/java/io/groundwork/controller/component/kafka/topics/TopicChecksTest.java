@@ -31,6 +31,7 @@ class TopicChecksTest {
 
   private PlanContextBuilder cluster = Kafka4Install.complete();
   private final FakeTopicCluster kafka = new FakeTopicCluster();
+  private Findings findings = new Findings();
 
   @BeforeEach
   void fill() {
@@ -60,7 +61,7 @@ class TopicChecksTest {
                     .toList()));
       }
     }
-    Findings findings = new Findings();
+    findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
         .checkChanges(drifted, kafka, findings);
@@ -181,6 +182,31 @@ class TopicChecksTest {
     assertThat(plan("{clicks: {retention: 3d}, empty: {retention: 1s, cleanup: compact}}"))
         .isEmpty();
     assertThat(plan("{clicks: {retention: forever}}")).isEmpty();
+  }
+
+  @Test
+  void theQuestionStatesEveryLoss() {
+    kafka.topic("views").write(7, Duration.ofDays(2));
+    plan("{clicks: {replicas: 3, retention: 3d}}");
+    assertThat(findings.losses()).isEmpty();
+
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    plan("{clicks: {replicas: 2, min_in_sync: 1, retention: 1d, accept: [retention/1d]}}");
+    assertThat(findings.losses())
+        .containsExactly(
+            "Kafka will delete messages of clicks (about 100 messages) for good.",
+            "Topics get fewer replicas, and the other copies of their messages are deleted: clicks (from 3 to 2).",
+            "Kafka will delete about 7 messages for good, by the brokers' new default: views (7).");
+  }
+
+  @Test
+  void theQuestionStatesWhatAStoppedClusterMayLose() {
+    cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+    plan("{clicks: {replicas: 1, min_in_sync: 1}, orders: {replicas: 3}}");
+
+    assertThat(String.join(" ", findings.losses()))
+        .contains("deleted: clicks (to 1, if it has more).", "cannot be counted now");
   }
 
   @Test
