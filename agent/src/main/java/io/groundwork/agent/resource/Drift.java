@@ -8,6 +8,12 @@ public record Drift(List<Difference> differences) {
 
   public static final Drift NONE = new Drift(List.of());
 
+  /** The aspect of a process that runs, but not as it should. */
+  public static final String RESTART = "restart";
+
+  /** The aspect of whether a process runs. */
+  public static final String RUNNING = "running";
+
   public Drift {
     differences = List.copyOf(differences);
   }
@@ -24,6 +30,16 @@ public record Drift(List<Difference> differences) {
   /** Returns whether the aspect differs. */
   public boolean has(String what) {
     return differences.stream().anyMatch(d -> d.what().equals(what));
+  }
+
+  /** Returns whether a process that serves must end, so that another one takes its place. */
+  public boolean needsRestart() {
+    return has(RESTART);
+  }
+
+  /** Returns whether the process of a resource that wants it running does not run. */
+  public boolean needsStart() {
+    return has(RUNNING);
   }
 
   /** Collects differences. */

@@ -45,7 +45,7 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
         FormerStarters.isGroundworks(node, unit) && node.unit(unit).active().equals("active");
     drift.add(
         new Difference(
-            runs ? "restart" : "running",
+            runs ? Drift.RESTART : Drift.RUNNING,
             runs ? "run by Groundwork" : "no",
             "run by the former installation"));
     for (DirectoryMove move : record.data().moves()) {

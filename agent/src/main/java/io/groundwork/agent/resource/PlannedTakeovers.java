@@ -56,8 +56,10 @@ public final class PlannedTakeovers {
   private static @Nullable Drift service(String unit, Drift takeover, NodeView node)
       throws IOException {
     if (takeover.has(Takeover.PROCESS)) {
-      return Drift.of("restart", "run by another installation", "run by Groundwork");
+      return Drift.of(Drift.RESTART, "run by another installation", "run by Groundwork");
     }
-    return FormerStarters.isGroundworks(node, unit) ? null : Drift.of("running", "no", "active");
+    return FormerStarters.isGroundworks(node, unit)
+        ? null
+        : Drift.of(Drift.RUNNING, "no", "active");
   }
 }

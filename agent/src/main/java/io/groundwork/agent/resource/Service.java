@@ -56,11 +56,11 @@ public record Service(String unit, List<String> inputs, String record, String ma
     Drift.Collector drift = new Drift.Collector();
     drift.compare("enabled", isEnabled(state) ? "enabled" : disabled(state), "enabled");
     if (!isActive(state)) {
-      return drift.add(new Difference("running", seen(state), "active")).drift();
+      return drift.add(new Difference(Drift.RUNNING, seen(state), "active")).drift();
     }
     String stale = stale(node, state, planned);
     if (!stale.isEmpty()) {
-      drift.add(new Difference("restart", stale, "started with the current files"));
+      drift.add(new Difference(Drift.RESTART, stale, "started with the current files"));
     }
     return drift.drift();
   }
@@ -113,7 +113,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     UnitState state = node.unit(unit);
-    if (state.needReload() || (drift.has("restart") && readsDropIn())) {
+    if (state.needReload() || (drift.needsRestart() && readsDropIn())) {
       Systemctl.reload(node);
     }
     if (state.active().equals("failed")) {
@@ -126,7 +126,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
     boolean atRest = state.active().equals("inactive") || state.active().equals("failed");
     if (atRest) {
       Systemctl.run(node, "start", unit);
-    } else if (!isActive(state) || drift.has("restart")) {
+    } else if (!isActive(state) || drift.needsRestart()) {
       Systemctl.run(node, "restart", unit);
     }
   }
@@ -156,7 +156,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
     public Drift observe(NodeView node) throws IOException {
       UnitState state = node.unit(unit);
       return new Drift.Collector()
-          .compare("running", isAtRest(state) ? "no" : state.active(), "no")
+          .compare(Drift.RUNNING, isAtRest(state) ? "no" : state.active(), "no")
           .compare("enabled", state.enabled().equals("enabled") ? "yes" : "no", "no")
           .drift();
     }
@@ -166,7 +166,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
       if (drift.has("enabled")) {
         Systemctl.run(node, "disable", unit);
       }
-      if (drift.has("running")) {
+      if (drift.has(Drift.RUNNING)) {
         Systemctl.run(node, "stop", unit);
       }
     }
@@ -194,10 +194,10 @@ public record Service(String unit, List<String> inputs, String record, String ma
     public Drift observe(NodeView node) throws IOException {
       UnitState state = node.unit(unit);
       if (!state.active().equals("active") && !state.active().equals("reloading")) {
-        return Drift.of("running", state.active(), "active");
+        return Drift.of(Drift.RUNNING, state.active(), "active");
       }
       return former != 0 && state.mainPid() == former
-          ? Drift.of("restart", "process " + former, "a new process")
+          ? Drift.of(Drift.RESTART, "process " + former, "a new process")
           : Drift.NONE;
     }
 
@@ -207,7 +207,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
         // Otherwise systemd may refuse the start, because the start limit was hit.
         Systemctl.run(node, "reset-failed", unit);
       }
-      Systemctl.run(node, drift.has("restart") ? "restart" : "start", unit);
+      Systemctl.run(node, drift.needsRestart() ? "restart" : "start", unit);
     }
   }
 
@@ -228,7 +228,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
     public Drift observe(NodeView node) throws IOException {
       UnitState state = node.unit(unit);
       return new Drift.Collector()
-          .compare("running", isAtRest(state) ? "no" : state.active(), "no")
+          .compare(Drift.RUNNING, isAtRest(state) ? "no" : state.active(), "no")
           .drift();
     }
 

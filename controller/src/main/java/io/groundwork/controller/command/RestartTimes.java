@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.history.LogEntry;
 import io.groundwork.controller.report.history.RunLog;
@@ -79,6 +80,6 @@ final class RestartTimes {
     List<String> drift = entry.list("drift");
     return entry.kind().equals("resource")
         && entry.text("outcome").equals("changed")
-        && (drift.contains("running") || drift.contains("restart"));
+        && (drift.contains(Drift.RUNNING) || drift.contains(Drift.RESTART));
   }
 }

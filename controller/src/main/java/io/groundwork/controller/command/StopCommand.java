@@ -232,10 +232,7 @@ public final class StopCommand extends HostCommand {
           new Phase(
               componentToStop.phase().component(),
               "Stop",
-              false,
-              componentToStop.phase().resourcesByHost(),
-              null,
-              List.of());
+              componentToStop.phase().resourcesByHost());
       HostPhase hostPhase = new HostPhase(0, stopping, host, resources);
       ends.add(context.executor().start(() -> resourceApplier.apply(hostPhase)));
     }

@@ -30,35 +30,34 @@ public record Phase(
     List<Gate> gates,
     List<Step> steps) {
 
-  /** Creates a phase without steps. */
-  public Phase(
-      String component,
-      String title,
-      boolean runsAhead,
-      boolean waitsForRestart,
-      Map<String, List<Resource>> resourcesByHost,
-      @Nullable RollingRestartPolicy rollingRestartPolicy,
-      List<Gate> gates) {
-    this(
+  /** Creates a phase that only applies resources, in its turn. */
+  public Phase(String component, String title, Map<String, List<Resource>> resourcesByHost) {
+    this(component, title, false, false, resourcesByHost, null, List.of(), List.of());
+  }
+
+  /** Returns the same phase with {@link #runsAhead}. */
+  public Phase runningAhead() {
+    return new Phase(
         component,
         title,
-        runsAhead,
+        true,
         waitsForRestart,
         resourcesByHost,
         rollingRestartPolicy,
         gates,
-        List.of());
+        steps);
   }
 
-  /** Creates a phase that a serving member need not delay until its restart. */
-  public Phase(
-      String component,
-      String title,
-      boolean runsAhead,
-      Map<String, List<Resource>> resourcesByHost,
-      @Nullable RollingRestartPolicy rollingRestartPolicy,
-      List<Gate> gates) {
-    this(component, title, runsAhead, false, resourcesByHost, rollingRestartPolicy, gates);
+  /** Returns the same phase with {@link #waitsForRestart}. */
+  public Phase waitingForRestart() {
+    return new Phase(
+        component, title, runsAhead, true, resourcesByHost, rollingRestartPolicy, gates, steps);
+  }
+
+  /** Returns the same phase with another {@link #rollingRestartPolicy}. */
+  public Phase withPolicy(@Nullable RollingRestartPolicy other) {
+    return new Phase(
+        component, title, runsAhead, waitsForRestart, resourcesByHost, other, gates, steps);
   }
 
   /** Returns the same phase with other resources. */

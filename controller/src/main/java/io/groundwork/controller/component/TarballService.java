@@ -20,104 +20,84 @@ import org.jspecify.annotations.Nullable;
 /**
  * A service on one host that is unpacked from a tarball and runs as a systemd unit under its own
  * user. {@link #phases} defines once, for all such services, what is installed and in which order.
- *
- * @param name of the component and its unit, and of its directories below /etc, /var/log and
- *     /var/cache
- * @param product names the directory below /opt; two services can run from the same one
- * @param version names the directory below /opt/PRODUCT; several versions can be installed there
- * @param dataDirectories belong to the service's user; their content is never changed
- * @param otherData data directories of another service on the host with the same user: if one of
- *     them has survived a reinstallation, the user gets its uid
- * @param directories further directories that must exist before the service is configured
- * @param configuration the files that the service reads
- * @param storage resources that must exist before the service starts for the first time
- * @param completion further resources for people who log in, once the service runs
- * @param former the members of other installations on the host; see {@link #takingOver}
  */
-public record TarballService(
-    String name,
-    String product,
-    String version,
-    ArchiveFile archive,
-    List<String> dataDirectories,
-    List<String> otherData,
-    List<Resource> directories,
-    List<Resource> configuration,
-    List<Resource> storage,
-    ServiceUnit unit,
-    List<Resource> completion,
-    List<FormerMember> former) {
+public final class TarballService {
+  private final String name;
+  private final String version;
+  private final ArchiveFile archive;
+  private final ServiceUnit unit;
+  private String product;
+  private List<String> dataDirectories = List.of();
+  private List<String> otherData = List.of();
+  private List<Resource> directories = List.of();
+  private List<Resource> configuration = List.of();
+  private List<Resource> storage = List.of();
+  private List<Resource> completion = List.of();
+  private List<FormerMember> former = List.of();
 
-  /** Creates a service that takes nothing over. */
-  public TarballService(
-      String name,
-      String product,
-      String version,
-      ArchiveFile archive,
-      List<String> dataDirectories,
-      List<String> otherData,
-      List<Resource> directories,
-      List<Resource> configuration,
-      List<Resource> storage,
-      ServiceUnit unit,
-      List<Resource> completion) {
-    this(
-        name,
-        product,
-        version,
-        archive,
-        dataDirectories,
-        otherData,
-        directories,
-        configuration,
-        storage,
-        unit,
-        completion,
-        List.of());
+  /**
+   * @param name of the component and its unit, and of its directories below /opt, /etc, /var/log
+   *     and /var/cache
+   * @param version names the directory below /opt/NAME; several versions can be installed there
+   */
+  public TarballService(String name, Object version, ArchiveFile archive, ServiceUnit unit) {
+    this.name = name;
+    this.product = name;
+    this.version = version.toString();
+    this.archive = archive;
+    this.unit = unit;
   }
 
-  /** Creates a service that shares neither its tarball nor its user with another one. */
-  public TarballService(
-      String name,
-      String version,
-      ArchiveFile archive,
-      List<String> dataDirectories,
-      List<Resource> directories,
-      List<Resource> configuration,
-      ServiceUnit unit,
-      List<Resource> completion) {
-    this(
-        name,
-        name,
-        version,
-        archive,
-        dataDirectories,
-        List.of(),
-        directories,
-        configuration,
-        List.of(),
-        unit,
-        completion);
+  /** Lets it run from another service's directory below /opt. Comes before {@link #takingOver}. */
+  public TarballService sharingProgram(String other) {
+    product = other;
+    return this;
+  }
+
+  /** Sets the directories of its data. They belong to its user; their content is never changed. */
+  public TarballService data(List<String> paths) {
+    dataDirectories = paths;
+    return this;
+  }
+
+  /** Sets another service's data with the same user, whose uid survives a reinstallation, too. */
+  public TarballService otherData(List<String> paths) {
+    otherData = paths;
+    return this;
+  }
+
+  /** Sets further directories that must exist before the service is configured. */
+  public TarballService directories(List<Resource> resources) {
+    directories = resources;
+    return this;
+  }
+
+  /** Sets the files that the service reads. */
+  public TarballService configuration(List<Resource> resources) {
+    configuration = resources;
+    return this;
+  }
+
+  /** Sets what must exist before the service starts for the first time. */
+  public TarballService storage(List<Resource> resources) {
+    storage = resources;
+    return this;
+  }
+
+  /** Sets further resources for people who log in, once the service runs. */
+  public TarballService completion(List<Resource> resources) {
+    completion = resources;
+    return this;
   }
 
   /**
-   * Returns the same service for a host on which it may take the place of another installation's
-   * process. Until it has, its directories and files wait for the member's turn to restart.
+   * Lets the service take the place of another installation's process on its host. Until it has,
+   * its directories and files wait for the member's turn to restart.
    */
   public TarballService takingOver(Facts facts) {
-    return new TarballService(
-        name,
-        ProgramDirectory.of(facts, product),
-        version,
-        archive,
-        dataDirectories,
-        otherData,
-        directories,
-        configuration,
-        storage,
-        unit,
-        completion,
-        facts.former());
+    product = ProgramDirectory.of(facts, product);
+    former = facts.former();
+    return this;
   }
 
   /** Returns the directory in which a version of a service is installed. */
@@ -140,50 +120,19 @@ public record TarballService(
       @Nullable RollingRestartPolicy rollingRestartPolicy,
       List<Gate> gates,
       List<Phase> afterStart) {
-    boolean clustered = rollingRestartPolicy != null;
+    Phase configure =
+        new Phase(component, "Configure", resources(services, TarballService::configure));
     List<Phase> phases = new ArrayList<>();
+    phases.add(new Phase(component, "Prepare", resources(services, TarballService::prepare)));
     phases.add(
-        new Phase(
-            component,
-            "Prepare",
-            false,
-            resources(services, TarballService::prepare),
-            null,
-            List.of()));
+        new Phase(component, "Unpack", resources(services, TarballService::unpack)).runningAhead());
+    phases.add(rollingRestartPolicy == null ? configure : configure.waitingForRestart());
     phases.add(
-        new Phase(
-            component,
-            "Unpack",
-            true,
-            resources(services, TarballService::unpack),
-            null,
-            List.of()));
-    phases.add(
-        new Phase(
-            component,
-            "Configure",
-            false,
-            clustered,
-            resources(services, TarballService::configure),
-            null,
-            List.of()));
-    phases.add(
-        new Phase(
-            component,
-            "Start",
-            false,
-            resources(services, TarballService::start),
-            rollingRestartPolicy,
-            gates));
+        new Phase(component, "Start", resources(services, TarballService::start))
+            .withPolicy(rollingRestartPolicy)
+            .withGates(gates));
     phases.addAll(afterStart);
-    phases.add(
-        new Phase(
-            component,
-            "Finish",
-            false,
-            resources(services, TarballService::finish),
-            null,
-            List.of()));
+    phases.add(new Phase(component, "Finish", resources(services, TarballService::finish)));
     return List.copyOf(phases);
   }
 

@@ -168,9 +168,7 @@ public final class PlanEffects {
   private static boolean starts(Item item, Phase phase) {
     boolean service =
         item.resource() instanceof Service || item.resource() instanceof ServiceRestarted;
-    return item.hostPhase().phase() == phase
-        && service
-        && item.observation().drift().has("running");
+    return item.hostPhase().phase() == phase && service && item.observation().drift().needsStart();
   }
 
   private void item(Item item, Map<String, String> restarts, List<Effect> effects) {
@@ -183,12 +181,12 @@ public final class PlanEffects {
       PendingTakeovers.describe(item)
           .forEach(text -> effects.add(new Effect(host, component, text)));
     } else if (item.resource() instanceof HandBack back
-        && item.observation().drift().has("restart")) {
+        && item.observation().drift().needsRestart()) {
       restarts.put(host, back.unit());
     } else if (item.resource() instanceof Service service) {
       service(item, service, restarts, effects);
     } else if (item.resource() instanceof ServiceRestarted serviceRestarted
-        && item.observation().drift().has("restart")) {
+        && item.observation().drift().needsRestart()) {
       effects.add(new Effect(host, component, serviceRestarted.unit() + " restarts"));
       restarts.put(host, serviceRestarted.unit());
     }
@@ -212,9 +210,9 @@ public final class PlanEffects {
     String host = item.hostPhase().host();
     String component = item.hostPhase().phase().component();
     Drift drift = item.observation().drift();
-    if (drift.has("running")) {
+    if (drift.needsStart()) {
       effects.add(new Effect(host, component, service.unit() + " starts: it is not running"));
-    } else if (drift.has("restart")) {
+    } else if (drift.needsRestart()) {
       List<String> changing = changing(service, host);
       String why =
           changing.isEmpty()

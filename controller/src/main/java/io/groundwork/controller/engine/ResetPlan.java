@@ -101,8 +101,7 @@ public final class ResetPlan {
                   host,
                   new FormerInstallation(adopted).spare(phase, host, reverse(phase, host, own)));
             });
-    return new Phase(
-        phase.component(), "Take back " + phase.title(), false, work, null, gates(phase));
+    return new Phase(phase.component(), "Take back " + phase.title(), work).withGates(gates(phase));
   }
 
   private List<Resource> reverse(Phase phase, String host, List<Resource> resources) {

@@ -154,8 +154,8 @@ public final class ResourceApplier {
       if (resource instanceof Service
           || resource instanceof ServiceRestarted
           || resource instanceof HandBack) {
-        runs |= seen.get(i).error() == null && !drift.has("running");
-        differs |= drift.has("restart");
+        runs |= seen.get(i).error() == null && !drift.needsStart();
+        differs |= drift.needsRestart();
       }
     }
     return !runs ? ServiceEffect.START : differs ? ServiceEffect.RESTART : ServiceEffect.STAY;

@@ -3,6 +3,7 @@ package io.groundwork.controller.report;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.controller.report.Terminal.Style;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ final class PlannedSettings {
     Map<String, Map<String, Set<String>>> hostsByChange = new LinkedHashMap<>();
     for (Event.ResourceDone event : drifted) {
       for (String change :
-          has(event, "restart") ? restart(event, drifted) : changes(event, style)) {
+          has(event, Drift.RESTART) ? restart(event, drifted) : changes(event, style)) {
         hostsByChange
             .computeIfAbsent(event.resource(), resource -> new LinkedHashMap<>())
             .computeIfAbsent(change, text -> new LinkedHashSet<>())
@@ -86,7 +87,7 @@ final class PlannedSettings {
 
   private static List<String> changes(Event.ResourceDone event, Style style) {
     List<String> changes = new ArrayList<>();
-    boolean isKnown = has(event, "running") || event.resource().endsWith(CURRENT_VERSION);
+    boolean isKnown = has(event, Drift.RUNNING) || event.resource().endsWith(CURRENT_VERSION);
     for (Difference each : isKnown ? List.<Difference>of() : event.drift()) {
       if (each.seen().isEmpty() || each.wanted().isEmpty()) {
         continue;

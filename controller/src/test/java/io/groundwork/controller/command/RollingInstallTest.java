@@ -172,13 +172,8 @@ class RollingInstallTest extends InstallScenario {
     Phase configure = phases.get(1);
     phases.set(
         1,
-        new Phase(
-            "keeper",
-            "Configure",
-            false,
-            true,
-            configure.resourcesByHost(),
-            null,
-            configure.gates()));
+        new Phase("keeper", "Configure", configure.resourcesByHost())
+            .waitingForRestart()
+            .withGates(configure.gates()));
   }
 }

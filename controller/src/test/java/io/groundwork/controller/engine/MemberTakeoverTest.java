@@ -48,7 +48,7 @@ class MemberTakeoverTest {
     Takeover.Confirmed confirmed = new Takeover.Confirmed(service.unit());
     Phase configure = scenario.phase(component, "Configure", takeover, file);
     component.phases.set(
-        0, new Phase(name, "Configure", false, true, configure.resourcesByHost(), null, List.of()));
+        0, new Phase(name, "Configure", configure.resourcesByHost()).waitingForRestart());
     scenario.phase(
         component,
         "Start",

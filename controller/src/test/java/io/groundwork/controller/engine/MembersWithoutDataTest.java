@@ -45,8 +45,7 @@ class MembersWithoutDataTest {
     Phase configure = scenario.phase(keeper, "Configure", CONF);
     keeper.phases.clear();
     keeper.phases.add(
-        new Phase(
-            "keeper", "Configure", false, true, configure.resourcesByHost(), null, List.of()));
+        new Phase("keeper", "Configure", configure.resourcesByHost()).waitingForRestart());
     List<Gate> gates = List.of(scenario.open("keeper", "quorum", null));
     scenario.phase(keeper, "Start", false, new DataCheckingPolicy(), gates, KEEPER);
     scenario.nodes.get("c").differs(KEEPER, "running");

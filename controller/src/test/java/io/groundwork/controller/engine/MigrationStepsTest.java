@@ -47,12 +47,11 @@ class MigrationStepsTest {
             Set.of("a", "b"),
             List.of(
                 new Phase(
-                    "keeper",
-                    "Start",
-                    false,
-                    Map.of("a", List.of(INTERMEDIATE), "b", List.of(INTERMEDIATE)),
-                    null,
-                    List.of(scenario.gate("keeper", "half way", null, false, intermediate))))));
+                        "keeper",
+                        "Start",
+                        Map.of("a", List.of(INTERMEDIATE), "b", List.of(INTERMEDIATE)))
+                    .withGates(
+                        List.of(scenario.gate("keeper", "half way", null, false, intermediate))))));
     scenario.differs("names", NAMES, "content");
     scenario.differs("keeper", INTERMEDIATE, "content");
     scenario.differs("keeper", COMPLETE, "content");

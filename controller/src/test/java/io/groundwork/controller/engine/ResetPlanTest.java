@@ -120,8 +120,7 @@ class ResetPlanTest {
   }
 
   private static Phase phase(String component, Resource resource) {
-    return new Phase(
-        component, "Packages", false, Map.of("node1", List.of(resource)), null, List.of());
+    return new Phase(component, "Packages", Map.of("node1", List.of(resource)));
   }
 
   private static List<Resource> resources(ResetPlan resetPlan) {

@@ -115,7 +115,8 @@ public final class RunScenario {
             all.put(host, List.of(work));
           }
         });
-    Phase phase = new Phase(of.name, title, ahead, all, rollingRestartPolicy, gates);
+    Phase phase =
+        new Phase(of.name, title, ahead, false, all, rollingRestartPolicy, gates, List.of());
     of.phases.add(phase);
     return phase;
   }

@@ -64,14 +64,9 @@ class ServicePhasesTest {
   }
 
   private static Phase appliedAtRestart(Phase phase) {
-    return new Phase(
-        phase.component(),
-        phase.title(),
-        false,
-        true,
-        phase.resourcesByHost(),
-        null,
-        phase.gates());
+    return new Phase(phase.component(), phase.title(), phase.resourcesByHost())
+        .waitingForRestart()
+        .withGates(phase.gates());
   }
 
   /** Returns the restart order if b is the leader. */

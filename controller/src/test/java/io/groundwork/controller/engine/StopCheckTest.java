@@ -42,9 +42,7 @@ class StopCheckTest {
     FakeComponent keeper = scenario.component("keeper", "keeper");
     Phase configure = scenario.phase(keeper, "Configure", CONF);
     keeper.phases.set(
-        0,
-        new Phase(
-            "keeper", "Configure", false, true, configure.resourcesByHost(), null, List.of()));
+        0, new Phase("keeper", "Configure", configure.resourcesByHost()).waitingForRestart());
     scenario.phase(
         keeper,
         "Start",

@@ -186,7 +186,7 @@ final class ClusterServices {
   private void apply(
       Phase phase, Set<String> members, String title, Function<Service, Resource> as) {
     Map<String, List<Resource>> resources = resources(phase, members, as);
-    Phase step = new Phase(phase.component(), title, false, resources, null, List.of());
+    Phase step = new Phase(phase.component(), title, resources);
     ResourceApplier applier = new ResourceApplier(context, gateRunner);
     HostExecutor.awaitAll(
         resources.entrySet().stream()

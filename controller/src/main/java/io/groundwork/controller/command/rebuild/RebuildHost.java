@@ -183,17 +183,10 @@ final class RebuildHost {
     List<Phase> phases = new ArrayList<>();
     for (Phase phase : TopicPhases.leaveTopics(phaseList.phases())) {
       phases.add(
-          new Phase(
-              phase.component(),
-              phase.title(),
-              phase.runsAhead(),
-              phase.waitsForRestart(),
-              phase.resourcesByHost(),
+          phase.withPolicy(
               phase.rollingRestartPolicy() == null
                   ? null
-                  : new RebuildRestartPolicy(phase.rollingRestartPolicy()),
-              phase.gates(),
-              phase.steps()));
+                  : new RebuildRestartPolicy(phase.rollingRestartPolicy())));
     }
     return new PhaseList(phases);
   }
@@ -239,7 +232,7 @@ final class RebuildHost {
     return !services.isEmpty()
         && services.stream()
             .allMatch(
-                i -> i.observation().error() == null && !i.observation().drift().has("running"));
+                i -> i.observation().error() == null && !i.observation().drift().needsStart());
   }
 
   private void verifyUnchanged(ClusterPlan plan) {

@@ -239,7 +239,7 @@ final class LiveHost implements LeavingHost {
   private void stop(String component, String unit) {
     Map<String, List<Resource>> work =
         Map.of(hostRemoval.name(), List.of(new ServiceDisabled(unit)));
-    apply(List.of(new Phase(component, "Stop", false, work, null, List.of())));
+    apply(List.of(new Phase(component, "Stop", work)));
   }
 
   private void apply(List<Phase> phases) {

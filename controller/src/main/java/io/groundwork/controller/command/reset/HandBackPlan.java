@@ -74,7 +74,7 @@ record HandBackPlan(List<ClusterPlan> plans) {
         .filter(brokers -> component.equals(Broker.NAME))
         .map(brokers -> RetentionChange.ofHandBack(planContext, brokers, accepted).gates())
         .filter(gates -> !gates.isEmpty())
-        .map(gates -> new Phase(component, "Retention", false, Map.of(), null, gates))
+        .map(gates -> new Phase(component, "Retention", Map.of()).withGates(gates))
         .stream()
         .toList();
   }
@@ -97,15 +97,10 @@ record HandBackPlan(List<ClusterPlan> plans) {
             .filter(gate -> !(gate instanceof MetricServed))
             .map(gate -> gate.startupProgress() == null ? gate : new FormerProcessGate(gate))
             .toList();
-    return new Phase(
-        start.component(),
-        "Hand back",
-        false,
-        false,
-        resources,
-        start.rollingRestartPolicy(),
-        gates,
-        start.steps());
+    return new Phase(start.component(), "Hand back", resources)
+        .withPolicy(start.rollingRestartPolicy())
+        .withGates(gates)
+        .withSteps(start.steps());
   }
 
   boolean isEmpty() {

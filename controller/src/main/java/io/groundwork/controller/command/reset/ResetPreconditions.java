@@ -48,7 +48,7 @@ final class ResetPreconditions {
       for (Item item : items) {
         String host = item.hostPhase().host();
         boolean serves =
-            item.observation().error() == null && !item.observation().drift().has("running");
+            item.observation().error() == null && !item.observation().drift().needsStart();
         String component = item.hostPhase().phase().component();
         boolean stays =
             !context.scope().changeableHosts().contains(host)
@@ -124,7 +124,7 @@ final class ResetPreconditions {
           .forEach(
               (host, resources) ->
                   work.put(host, resources.stream().filter(Service.class::isInstance).toList()));
-      phases.add(new Phase(phase.component(), phase.title(), false, work, null, List.of()));
+      phases.add(new Phase(phase.component(), phase.title(), work));
     }
     return new PhaseList(phases);
   }

@@ -230,8 +230,7 @@ public final class KeyRetirement {
         .filter(planContext.facts()::containsKey)
         .filter(context.scope().changeableHosts()::contains)
         .forEach(host -> resources.put(host, List.of(record)));
-    PhaseList phases =
-        new PhaseList(List.of(new Phase(COMPONENT, "Record", false, resources, null, List.of())));
+    PhaseList phases = new PhaseList(List.of(new Phase(COMPONENT, "Record", resources)));
     ClusterPlan plan = new Planner(context).plan(phases, planContext);
     if (plan.hasDrift()) {
       new PhaseScheduler(context, context.gateRunner(phases)).apply(plan);

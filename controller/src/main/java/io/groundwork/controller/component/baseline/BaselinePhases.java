@@ -69,7 +69,7 @@ final class BaselinePhases {
       }
     }
     if (!work.isEmpty()) {
-      phases.add(new Phase(Baseline.NAME, title, false, work, null, gates.apply(hosts)));
+      phases.add(new Phase(Baseline.NAME, title, work).withGates(gates.apply(hosts)));
     }
   }
 
@@ -151,7 +151,7 @@ final class BaselinePhases {
     }
     if (!work.isEmpty()) {
       Gate inStep = new ClocksAgree(List.copyOf(work.keySet()));
-      phases.add(new Phase(Baseline.NAME, "Time", false, work, null, List.of(inStep)));
+      phases.add(new Phase(Baseline.NAME, "Time", work).withGates(List.of(inStep)));
     }
   }
 

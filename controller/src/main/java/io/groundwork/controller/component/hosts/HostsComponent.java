@@ -94,7 +94,7 @@ public final class HostsComponent implements Component {
         work.put(host.name(), resources);
       }
     }
-    return List.of(new Phase(NAME, "Names", false, work, null, List.of()));
+    return List.of(new Phase(NAME, "Names", work));
   }
 
   /**

@@ -60,15 +60,8 @@ public final class JdkComponent implements Component {
   @Override
   public List<Phase> phases(PlanContext planContext) {
     return List.of(
-        new Phase(
-            HostJdk.NAME, "Unpack", true, work(planContext, JdkComponent::unpack), null, List.of()),
-        new Phase(
-            HostJdk.NAME,
-            "Finish",
-            false,
-            work(planContext, JdkComponent::finish),
-            null,
-            List.of()));
+        new Phase(HostJdk.NAME, "Unpack", work(planContext, JdkComponent::unpack)).runningAhead(),
+        new Phase(HostJdk.NAME, "Finish", work(planContext, JdkComponent::finish)));
   }
 
   private static Map<String, List<Resource>> work(

@@ -117,8 +117,7 @@ final class ClusterCertificates {
   private static Stage renewal(List<KubeNode> nodes, List<Gate> gatesBefore) {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     nodes.forEach(node -> work.put(node.name(), List.of(new KubernetesCertificates(DAYS))));
-    Phase phase =
-        new Phase(KubeNode.NAME, "Renew", false, work, null, ControlPlaneCurrent.of(nodes));
+    Phase phase = new Phase(KubeNode.NAME, "Renew", work).withGates(ControlPlaneCurrent.of(nodes));
     String text =
         "the control plane on "
             + String.join(", ", work.keySet())

@@ -85,7 +85,7 @@ final class ClusterPhases {
       String title, List<Host> hosts, Function<Host, List<Resource>> resources, List<Gate> gates) {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     hosts.forEach(host -> work.put(host.name(), resources.apply(host)));
-    return new Phase(KubeNode.NAME, title, false, work, null, gates);
+    return new Phase(KubeNode.NAME, title, work).withGates(gates);
   }
 
   private List<Host> present(List<Host> hosts) {

@@ -129,7 +129,7 @@ final class ClusterUpgrade {
           .addAll(ClusterPhases.images(planContext, cluster));
     }
     work.values().removeIf(List::isEmpty);
-    return new Task(List.of(), new Phase(KubeNode.NAME, "Fetch", false, work, null, gates));
+    return new Task(List.of(), new Phase(KubeNode.NAME, "Fetch", work).withGates(gates));
   }
 
   /** A later snapshot would replace the one from before the upgrade. */
@@ -222,6 +222,6 @@ final class ClusterUpgrade {
 
   private static Phase phase(
       String title, KubeNode node, List<Resource> resources, List<Gate> gates) {
-    return new Phase(KubeNode.NAME, title, false, Map.of(node.name(), resources), null, gates);
+    return new Phase(KubeNode.NAME, title, Map.of(node.name(), resources)).withGates(gates);
   }
 }

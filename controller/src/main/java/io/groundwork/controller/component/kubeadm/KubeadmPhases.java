@@ -56,7 +56,8 @@ final class KubeadmPhases {
       String title, boolean ahead, List<Gate> gates, Function<KubeNode, List<Resource>> resources) {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     machines.forEach(m -> work.put(m.name(), resources.apply(m)));
-    return new Phase(KubeNode.NAME, title, ahead, work, null, gates);
+    Phase phase = new Phase(KubeNode.NAME, title, work).withGates(gates);
+    return ahead ? phase.runningAhead() : phase;
   }
 
   /** Returns no resources for a machine that has joined a cluster, so that it is not changed. */

@@ -63,7 +63,7 @@ public final class WorkloadPhases {
       Host controlPlane,
       List<Resource> resources,
       List<Gate> gates) {
-    return new Phase(component, title, false, Map.of(controlPlane.name(), resources), null, gates);
+    return new Phase(component, title, Map.of(controlPlane.name(), resources)).withGates(gates);
   }
 
   /** Returns the directory for the files. */

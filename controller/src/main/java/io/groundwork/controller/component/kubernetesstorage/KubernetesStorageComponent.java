@@ -143,13 +143,8 @@ public final class KubernetesStorageComponent implements KubernetesWorkload {
     List<Phase> phases = new ArrayList<>();
     if (!directories.isEmpty()) {
       phases.add(
-          new Phase(
-              NAME,
-              "Directories",
-              false,
-              resources,
-              null,
-              List.of(new VolumeDirectories(directories))));
+          new Phase(NAME, "Directories", resources)
+              .withGates(List.of(new VolumeDirectories(directories))));
     }
     controlPlane.ifPresent(
         host -> phases.add(WorkloadPhases.apply(planContext, NAME, host, manifests, List.of())));

@@ -126,8 +126,6 @@ public final class MetricsComponent implements Component {
     planContext.hostsWith(NAME).stream()
         .filter(MetricsComponent::needsAgent)
         .forEach(h -> resources.put(h.name(), List.of(JmxAgent.jar(planContext, h))));
-    return resources.isEmpty()
-        ? List.of()
-        : List.of(new Phase(NAME, "JMX agent", false, resources, null, List.of()));
+    return resources.isEmpty() ? List.of() : List.of(new Phase(NAME, "JMX agent", resources));
   }
 }

@@ -46,7 +46,7 @@ final class NfsPhases {
         work.put(host.name(), of);
       }
     }
-    return new Phase(NfsHosts.NAME, title, false, work, null, after);
+    return new Phase(NfsHosts.NAME, title, work).withGates(after);
   }
 
   private List<Resource> packages(Host host) {

@@ -134,17 +134,7 @@ public final class NodeExporterComponent implements Component {
     for (Host host : planContext.hostsWith(NAME)) {
       ArchiveFile archive = planContext.archive(of(host).archive());
       String version = of(host).version().toString();
-      services.put(
-          host.name(),
-          new TarballService(
-              NAME,
-              version,
-              archive,
-              List.of(),
-              List.of(),
-              List.of(),
-              unit(host, archive),
-              List.of()));
+      services.put(host.name(), new TarballService(NAME, version, archive, unit(host, archive)));
       gates.add(
           new MetricServed(
               NAME,

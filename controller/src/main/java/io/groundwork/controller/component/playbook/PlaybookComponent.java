@@ -188,7 +188,7 @@ public final class PlaybookComponent implements Component {
     plays.forEach(
         (play, resources) ->
             phases.add(
-                new Phase(NAME, play.content().play(), false, resources, null, gates(resources))));
+                new Phase(NAME, play.content().play(), resources).withGates(gates(resources))));
     return phases;
   }
 

@@ -127,7 +127,7 @@ public final class PulsarComponent implements KubernetesWorkload {
     planContext
         .hostsWith(NAME)
         .forEach(host -> resources.put(host.name(), volumes.directories(host)));
-    return new Phase(NAME, "Directories", false, resources, null, List.of());
+    return new Phase(NAME, "Directories", resources);
   }
 
   private static Phase release(

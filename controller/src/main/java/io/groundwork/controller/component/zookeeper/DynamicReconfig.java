@@ -105,19 +105,14 @@ record DynamicReconfig(PlanContext planContext, Ensemble ensemble) {
         new ZooKeeperMembership(RUN_CFG, lines(), asked.settings().clientPort(), SECRET);
     List<Phase> phases = new ArrayList<>();
     phases.add(
-        new Phase(
-            ZooKeeper.NAME,
-            "Members",
-            false,
-            Map.of(asked.name(), List.of(list)),
-            null,
-            List.of(new MembershipMatches(ensemble), new OneLeader(ensemble))));
+        new Phase(ZooKeeper.NAME, "Members", Map.of(asked.name(), List.of(list)))
+            .withGates(List.of(new MembershipMatches(ensemble), new OneLeader(ensemble))));
     Map<String, List<Resource>> files = new LinkedHashMap<>();
     ensemble.reachable().stream()
         .filter(this::follows)
         .forEach(member -> files.put(member.name(), List.of(file())));
     if (!files.isEmpty()) {
-      phases.add(new Phase(ZooKeeper.NAME, "List", false, files, null, List.of()));
+      phases.add(new Phase(ZooKeeper.NAME, "List", files));
     }
     return phases;
   }

@@ -77,8 +77,7 @@ public record MemberRemoval(
             Map.of(
                 leavingMember.name(),
                 phase.resourcesByHost().getOrDefault(leavingMember.name(), List.of()));
-        phases.add(
-            new Phase(phase.component(), phase.title(), false, work, null, List.of(serves())));
+        phases.add(new Phase(phase.component(), phase.title(), work).withGates(List.of(serves())));
       }
     }
     return phases;

@@ -83,14 +83,11 @@ final class ZooKeeperPhases {
       completion.addAll(list.gone());
     }
     return new TarballService(
-            ZooKeeper.NAME,
-            member.settings().version().toString(),
-            tarball(member).archive(),
-            MemberData.directories(member.host()),
-            isDynamic() ? List.of(DynamicReconfig.prepare()) : List.of(),
-            configuration(member),
-            unit(member),
-            completion)
+            ZooKeeper.NAME, member.settings().version(), tarball(member).archive(), unit(member))
+        .data(MemberData.directories(member.host()))
+        .directories(isDynamic() ? List.of(DynamicReconfig.prepare()) : List.of())
+        .configuration(configuration(member))
+        .completion(completion)
         .takingOver(planContext.facts(member.host()));
   }
 

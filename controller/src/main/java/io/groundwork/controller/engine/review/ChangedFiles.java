@@ -31,7 +31,7 @@ final class ChangedFiles {
       // A changed file is reported by itself, so the service is not reported again.
       boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
       return item.observation().error() != null
-          || (item.observation().drift().has("restart") && !told);
+          || (item.observation().drift().needsRestart() && !told);
     }
     Phase phase = item.hostPhase().phase();
     boolean read =

@@ -22,8 +22,7 @@ class LibrdkafkaWarningTest {
           "kafka.service", "", "", Map.of("orders", "a", "web", "b"), List.of(), false);
 
   private static Optional<Finding> warning(PlanContextBuilder cluster, Drift drift) {
-    Phase phase =
-        new Phase("kafka", "Accounts", false, Map.of("node1", List.of(ACCOUNTS)), null, List.of());
+    Phase phase = new Phase("kafka", "Accounts", Map.of("node1", List.of(ACCOUNTS)));
     PhaseList phases = new PhaseList(List.of(phase));
     ClusterPlan.Item item =
         new ClusterPlan.Item(

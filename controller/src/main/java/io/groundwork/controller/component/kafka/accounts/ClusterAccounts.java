@@ -59,13 +59,8 @@ public final class ClusterAccounts {
             Broker.UNIT, brokers.servers(), logins(), passwords, texts, removesOthers);
     Set<String> listed = new TreeSet<>(texts);
     passwords.keySet().forEach(user -> listed.add(KafkaQuery.Accounts.USER + user));
-    return new Phase(
-        Broker.NAME,
-        "Accounts",
-        false,
-        Map.of(host().name(), List.of(accounts)),
-        null,
-        List.of(new ListedAccounts(brokers, listed, removesOthers)));
+    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), List.of(accounts)))
+        .withGates(List.of(new ListedAccounts(brokers, listed, removesOthers)));
   }
 
   private String logins() {

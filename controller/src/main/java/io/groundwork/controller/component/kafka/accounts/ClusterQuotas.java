@@ -49,7 +49,7 @@ public final class ClusterQuotas {
     Map<String, List<Resource>> resources = Map.of(brokers.queryHost(), List.of(resource));
     return quotas.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Phase(Broker.NAME, title, false, resources, null, List.of()));
+        : Optional.of(new Phase(Broker.NAME, title, resources));
   }
 
   private static List<Quota> quotas(Brokers brokers) {

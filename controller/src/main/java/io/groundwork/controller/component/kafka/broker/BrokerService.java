@@ -63,17 +63,12 @@ public record BrokerService(
         KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host()));
     ArchiveFile archive = planContext.archive(broker.settings().archive());
     return new TarballService(
-            NAME,
-            NAME,
-            broker.settings().version().toString(),
-            archive,
-            broker.settings().logDirs(),
-            controllerData(broker.host()),
-            List.of(),
-            files(broker, process, protocol),
-            storage(broker),
-            unit(broker, process, protocol, archive),
-            List.of(LoginPath.of(ProgramDirectory.of(planContext, broker.host(), NAME))))
+            NAME, broker.settings().version(), archive, unit(broker, process, protocol, archive))
+        .data(broker.settings().logDirs())
+        .otherData(controllerData(broker.host()))
+        .configuration(files(broker, process, protocol))
+        .storage(storage(broker))
+        .completion(List.of(LoginPath.of(ProgramDirectory.of(planContext, broker.host(), NAME))))
         .takingOver(planContext.facts(broker.host()));
   }
 

@@ -156,8 +156,7 @@ public final class KafkaPhases {
             given,
             initial,
             "Kafka before " + release + " can then no longer run this cluster");
-    return new Phase(
-        NAME, "Settings", false, Map.of(brokers.queryHost(), List.of(resource)), null, List.of());
+    return new Phase(NAME, "Settings", Map.of(brokers.queryHost(), List.of(resource)));
   }
 
   /** Returns the phase in which running brokers begin to use renewed certificates. */
@@ -167,7 +166,7 @@ public final class KafkaPhases {
       resources.put(
           broker.name(), CertificatesInUse.ofBroker(planContext, broker, brokers.servers()));
     }
-    return new Phase(NAME, "Certificates", false, resources, null, List.of());
+    return new Phase(NAME, "Certificates", resources);
   }
 
   /** Returns a further rolling restart, which writes the brokers' files again. */
@@ -180,13 +179,9 @@ public final class KafkaPhases {
               files.addAll(service.start());
               resources.put(host, files);
             });
-    return new Phase(
-        NAME,
-        title,
-        false,
-        resources,
-        new KafkaRollingRestart(brokers, needsAllHosts, planContext),
-        gates());
+    return new Phase(NAME, title, resources)
+        .withPolicy(new KafkaRollingRestart(brokers, needsAllHosts, planContext))
+        .withGates(gates());
   }
 
   private Map<String, TarballService> services(Brokers configured, Version protocol) {

@@ -98,7 +98,7 @@ public final class ControllerPhases {
     List<Gate> gates = new ArrayList<>();
     gates.add(new ActiveController(controllers));
     controllers.separate().forEach(c -> gates.add(new PortAnswersFromPeers(planContext, c)));
-    return new Phase(NAME, "Join", false, resources, null, gates);
+    return new Phase(NAME, "Join", resources).withGates(gates);
   }
 
   private TarballService service(Controller controller) {
@@ -106,18 +106,14 @@ public final class ControllerPhases {
     KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
     KafkaProcess process = new KafkaProcess(NAME, kafka.version());
     ArchiveFile archive = planContext.archive(kafka.archive());
-    return new TarballService(
-            NAME,
-            Broker.NAME,
-            kafka.version().toString(),
-            archive,
-            List.of(controller.settings().dataDir()),
-            host.has(Broker.NAME) ? kafka.logDirs() : List.of(),
-            storageFormat.records(),
-            files(controller, process),
-            List.of(storageFormat.storage(planContext, controller, PROPERTIES)),
-            unit(controller, process, archive),
-            List.of(LoginPath.of(ProgramDirectory.of(planContext, host, Broker.NAME))))
+    return new TarballService(NAME, kafka.version(), archive, unit(controller, process, archive))
+        .sharingProgram(Broker.NAME)
+        .data(List.of(controller.settings().dataDir()))
+        .otherData(host.has(Broker.NAME) ? kafka.logDirs() : List.of())
+        .directories(storageFormat.records())
+        .configuration(files(controller, process))
+        .storage(List.of(storageFormat.storage(planContext, controller, PROPERTIES)))
+        .completion(List.of(LoginPath.of(ProgramDirectory.of(planContext, host, Broker.NAME))))
         .takingOver(planContext.facts(host));
   }
 

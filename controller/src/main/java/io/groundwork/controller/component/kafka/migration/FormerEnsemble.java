@@ -98,7 +98,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
     Map<String, List<Resource>> resources = new LinkedHashMap<>();
     members.forEach(
         host -> resources.put(host.name(), List.of(new ServiceDisabled(ZooKeeper.UNIT))));
-    return List.of(new Phase(ZooKeeper.NAME, "Stop", false, resources, null, List.of()));
+    return List.of(new Phase(ZooKeeper.NAME, "Stop", resources));
   }
 
   /** Returns why the ensemble may be in use; null if it is not. */

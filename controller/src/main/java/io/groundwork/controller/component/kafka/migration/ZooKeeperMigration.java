@@ -257,7 +257,7 @@ public final class ZooKeeperMigration {
     controllers
         .reachable()
         .forEach(each -> resources.put(each.name(), List.of(resource.apply(each))));
-    return new Phase(Controllers.NAME, title, false, resources, null, List.of());
+    return new Phase(Controllers.NAME, title, resources);
   }
 
   /** Returns a step between two readings of the contents, unless no broker can answer before it. */
@@ -289,6 +289,6 @@ public final class ZooKeeperMigration {
   }
 
   private static Phase gates(Gate... gates) {
-    return new Phase(Broker.NAME, "Migration", false, Map.of(), null, List.of(gates));
+    return new Phase(Broker.NAME, "Migration", Map.of()).withGates(List.of(gates));
   }
 }

@@ -160,7 +160,7 @@ public record Plugins(List<ProgramFile> jars) {
     List<Phase> all = new ArrayList<>(phases);
     if (!resources.isEmpty() || !gates.isEmpty()) {
       int configure = (int) phases.stream().takeWhile(phase -> !phase.waitsForRestart()).count();
-      all.add(configure, new Phase(component, "Plug-ins", false, resources, null, gates));
+      all.add(configure, new Phase(component, "Plug-ins", resources).withGates(gates));
     }
     return List.copyOf(all);
   }

@@ -103,6 +103,6 @@ public final class TopicPhases {
     }
     Map<String, List<Resource>> work =
         topics.isEmpty() ? Map.of() : Map.of(brokers.queryHost(), resources);
-    return List.of(new Phase(Broker.NAME, title, false, work, null, gates));
+    return List.of(new Phase(Broker.NAME, title, work).withGates(gates));
   }
 }

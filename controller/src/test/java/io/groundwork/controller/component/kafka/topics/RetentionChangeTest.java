@@ -260,7 +260,7 @@ class RetentionChangeTest {
   @Test
   void aRunThatChangesNothingDoesNotAskTheGate() {
     edit(YEAR, "{}");
-    Phase guard = new Phase("kafka", "Guard", false, Map.of(), null, List.of(gate()));
+    Phase guard = new Phase("kafka", "Guard", Map.of()).withGates(List.of(gate()));
 
     scenario()
         .run(
