@@ -43,6 +43,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
   private static final String CONFIG = "/etc/zookeeper/zoo.cfg";
   private static final String PLAIN = "clientPort";
   private static final String ENCRYPTED = "secureClientPort";
+  private static final String NOT_SERVING = "not currently serving";
   private static final Pattern CONNECTIONS = Pattern.compile("(?m)^Connections: ([0-9]{1,9})");
 
   /** Returns the paths on every host whose state is needed. */
@@ -109,13 +110,14 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
     List<String> serving = new ArrayList<>();
     for (Host host : members) {
       NodeQuery.Srvr srvr = srvr(host);
-      Matcher connections =
-          CONNECTIONS.matcher(
-              srvr != null
-                      && runs(host)
-                      && nodeQueries.ask(host.name(), srvr) instanceof Answer.Text reply
-                  ? reply.text()
-                  : "");
+      if (!runs(host)) {
+        continue;
+      }
+      String reply =
+          srvr != null && nodeQueries.ask(host.name(), srvr) instanceof Answer.Text text
+              ? text.text()
+              : "";
+      Matcher connections = CONNECTIONS.matcher(reply);
       if (srvr != null && connections.find()) {
         int clients = Integer.parseInt(connections.group(1)) - 1; // The question is one, too.
         if (clients > 0) {
@@ -124,13 +126,14 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
         serving.add(
             (srvr.isEncrypted() ? EnsembleIdentity.ENCRYPTED : "")
                 + new ServiceAddress(srvr.host(), srvr.port()));
+      } else if (!reply.contains(NOT_SERVING)) {
+        return "it does not answer on " + host.name();
       }
     }
     if (serving.isEmpty()) {
-      // A disabled member shows that an earlier run has begun to stop them.
-      return members.stream().allMatch(this::isEnabled) && members.stream().anyMatch(this::runs)
-          ? "it does not answer"
-          : null;
+      // A member that is both stopped and disabled shows that an earlier run has begun with them.
+      boolean hasBegun = members.stream().anyMatch(host -> !runs(host) && !isEnabled(host));
+      return hasBegun || members.stream().noneMatch(this::runs) ? null : "it has no quorum";
     }
     String cluster = String.join(",", StorageFormat.clusterIds(planContext));
     Answer others =

@@ -38,6 +38,7 @@ class MigrationGatesTest {
   private List<Answer.Setting> settings = List.of();
   private String otherZnodes = "";
   private int connections = 1;
+  private final Map<String, String> srvr = new TreeMap<>();
 
   private final FakeQueries queries =
       (host, query) -> {
@@ -50,7 +51,8 @@ class MigrationGatesTest {
         } else if (query instanceof MigrationQuery.OtherZnodes) {
           return new Answer.Text(otherZnodes);
         } else if (query instanceof NodeQuery.Srvr) {
-          return new Answer.Text("Connections: " + connections + "\nMode: follower\n");
+          return new Answer.Text(
+              srvr.getOrDefault(host, "Connections: " + connections + "\nMode: follower\n"));
         } else if (query instanceof TopicQuery) {
           return new FakeTopicCluster().answer(host, query);
         } else if (query instanceof KafkaQuery.Settings) {
@@ -292,5 +294,53 @@ class MigrationGatesTest {
         .satisfiesExactly(
             seen -> assertThat(seen).endsWith("/hbase"),
             seen -> assertThat(seen).endsWith("node1 (2)"));
+  }
+
+  /** Leaves ZooKeeper running after the migration, and not enabled at boot on node3. */
+  private void leaveZooKeeperBehind() {
+    lab.install("migrating", "kraft");
+    for (String host : lab.cluster.hosts()) {
+      lab.cluster
+          .set("/hosts/" + host + "/roles", "[kafka, kafka-controller]")
+          .remove("/hosts/" + host + "/zookeeper")
+          .facts(host)
+          .file(ServiceStartRecord.path(ZooKeeper.UNIT), "[Unit]")
+          .file(
+              ServiceStartRecord.copyPath(ZooKeeper.UNIT, "/etc/zookeeper/zoo.cfg#clientPort="),
+              "clientPort=2181");
+      if (!host.equals("node3")) {
+        lab.cluster.facts(host).link(ServiceUnit.enabledLink(ZooKeeper.UNIT));
+      }
+    }
+  }
+
+  @Test
+  void zooKeeperKeepsRunningWhileAMemberDoesNotCountItsClients() {
+    leaveZooKeeperBehind();
+    Findings findings = new Findings();
+
+    srvr.put("node2", "srvr is not executed because it is not in the whitelist.");
+    assertThat(stopZooKeeper(findings)).isEmpty();
+    lab.cluster.hosts().forEach(host -> srvr.put(host, ""));
+    assertThat(stopZooKeeper(findings)).isEmpty();
+
+    assertThat(findings.all())
+        .extracting(Finding::seen)
+        .satisfiesExactly(
+            seen -> assertThat(seen).endsWith("it does not answer on node2"),
+            seen -> assertThat(seen).endsWith("it does not answer on node1"));
+  }
+
+  @Test
+  void zooKeeperWithoutAQuorumStopsOnlyIfAnEarlierRunHasBegunWithIt() {
+    leaveZooKeeperBehind();
+    lab.cluster
+        .hosts()
+        .forEach(
+            host -> srvr.put(host, "This ZooKeeper instance is not currently serving requests"));
+    assertThat(stopZooKeeper(new Findings())).isEmpty();
+
+    lab.cluster.facts("node3").withoutListeners();
+    assertThat(stopZooKeeper(new Findings())).hasSize(1);
   }
 }
