@@ -1,5 +1,6 @@
 package io.groundwork.agent.facts;
 
+import io.groundwork.agent.node.ClosedDirectory;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -62,19 +63,31 @@ public record ReadAccess(boolean isPossible, List<Integer> groups) {
     }
     Path real = Path.of("/").resolve(root.toRealPath().relativize(file.toRealPath()));
     Account user = view.user(userAndPath[0]);
+    Path configuration = Path.of("/etc", userAndPath[0]);
     Set<Integer> groups = new TreeSet<>();
-    boolean isPossible = permits(view.stat(real.toString()), READ, user, groups);
+    boolean isPossible = permits(afterTakeover(view, real, configuration), READ, user, groups);
     for (Path path : List.of(given, real)) {
       for (Path above = path.getParent(); above != null; above = above.getParent()) {
         // Groundwork opens the directory with the service's configuration to everybody.
-        if (above.getNameCount() > 0 && !above.equals(Path.of("/etc", userAndPath[0]))) {
-          isPossible &= permits(view.stat(above.toString()), ENTER, user, groups);
+        if (above.getNameCount() > 0 && !above.equals(configuration)) {
+          isPossible &= permits(afterTakeover(view, above, configuration), ENTER, user, groups);
         }
       }
     }
     String content =
         isPossible ? groups.stream().map(String::valueOf).collect(Collectors.joining(" ")) : DENIED;
     return new Facts.FileFact("file", 0, 0, "", content, List.of(), false);
+  }
+
+  /** A take-over closes the entries of the configuration's directory before it opens that. */
+  private static @Nullable PathStatus afterTakeover(NodeView view, Path path, Path configuration)
+      throws IOException {
+    PathStatus status = view.stat(path.toString());
+    PathStatus parent =
+        configuration.equals(path.getParent()) ? view.stat(configuration.toString()) : null;
+    ClosedDirectory closed =
+        parent == null ? null : ClosedDirectory.of(parent.uid(), parent.gid(), parent.mode());
+    return status == null || closed == null ? status : closed.protect(status);
   }
 
   private static boolean permits(

@@ -67,6 +67,27 @@ public record FormerProcess(
     return null;
   }
 
+  /** Returns its first starter of a kind; null if it has none. */
+  public <S extends FormerStarter> @Nullable S starter(Class<S> type) {
+    return starters.stream().filter(type::isInstance).map(type::cast).findFirst().orElse(null);
+  }
+
+  /** Returns the steps that take it out of a parent which Groundwork cannot control. */
+  public String stepsToLeave(FormerStarter.Parent parent) {
+    String script =
+        kind == Kind.KAFKA
+            ? "kafka-server-start.sh -daemon "
+            : "zkServer.sh start, or zookeeper-server-start.sh -daemon, with ";
+    return "One member at a time: stop it through "
+        + parent.name()
+        + ", and keep that from starting it again. Start it by hand as "
+        + invocation.user()
+        + ", with the same environment: "
+        + script
+        + configuration.path()
+        + ". Wait until it has caught up with the others. Then run groundwork install.";
+  }
+
   /**
    * The program's files.
    *

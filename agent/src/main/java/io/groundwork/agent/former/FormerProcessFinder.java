@@ -88,7 +88,8 @@ public final class FormerProcessFinder {
     return new FormerProcesses(former, own, contained);
   }
 
-  private static @Nullable Kind kind(ProcessFiles process) {
+  /** Returns which server a process is; null if it is none. */
+  static @Nullable Kind kind(ProcessFiles process) {
     List<String> argv = process.argv();
     int main = JavaCommandLine.mainIndex(argv);
     Kind kind = main < 0 ? null : MAIN_CLASSES.get(argv.get(main));
@@ -112,7 +113,7 @@ public final class FormerProcessFinder {
             .read(kind, configuration.properties(), open),
         ports(process.pid()),
         new StarterSearch(kind, configuration, invocation.user(), files, commands)
-            .of(process, all));
+            .of(process, all, view));
   }
 
   private List<Integer> ports(int pid) throws IOException {

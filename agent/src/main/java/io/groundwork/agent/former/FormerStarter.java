@@ -21,6 +21,8 @@ public sealed interface FormerStarter {
    * @param dependents loaded units that stop when it stops: RequiredBy, BoundBy and ConsistsOf,
    *     without targets
    * @param wantedBy loaded units other than targets that start it: WantedBy, UpheldBy, TriggeredBy
+   * @param ownSettings names of its limits, restrictions and further commands, which Groundwork's
+   *     unit does not have
    */
   record SystemdUnit(
       String name,
@@ -32,7 +34,8 @@ public sealed interface FormerStarter {
       String restart,
       boolean hasStopCommand,
       List<String> dependents,
-      List<String> wantedBy)
+      List<String> wantedBy,
+      List<String> ownSettings)
       implements FormerStarter {
     static final String TRANSIENT = "transient";
 
@@ -78,6 +81,54 @@ public sealed interface FormerStarter {
     @Override
     public String description() {
       return (table == Table.CRON ? "cron" : "rc.local") + " (" + file + ":" + number + ")";
+    }
+  }
+
+  /**
+   * The program of Supervisor that runs the process.
+   *
+   * @param name of its process in the group
+   * @param file the real path of the file with its section
+   * @param section for example program:kafka
+   * @param isAlone whether it is in no section [group:NAME]
+   * @param stopSeconds how long Supervisor waits for its end before it kills it
+   * @param control the command line of supervisorctl, without the action
+   */
+  record SupervisorProgram(
+      String group,
+      String name,
+      String file,
+      String section,
+      boolean isAlone,
+      int stopSeconds,
+      List<String> control)
+      implements FormerStarter {
+    /** Returns the prefix that makes a line of its section a comment while a unit runs instead. */
+    public static String mark(String unit) {
+      return "; Groundwork runs " + unit + " instead: ";
+    }
+
+    /** Returns the name that supervisorctl shows and takes. */
+    public String id() {
+      return group.equals(name) ? name : group + ":" + name;
+    }
+
+    @Override
+    public String description() {
+      return "Supervisor's program " + id() + " (" + file + ")";
+    }
+  }
+
+  /**
+   * A parent that starts the process again when it ends, and that Groundwork cannot control.
+   *
+   * @param name for example runit
+   * @param obstacle why it cannot be controlled
+   */
+  record Parent(String name, int pid, String obstacle) implements FormerStarter {
+    @Override
+    public String description() {
+      return name + " (process " + pid + ")";
     }
   }
 

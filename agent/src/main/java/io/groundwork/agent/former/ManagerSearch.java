@@ -40,7 +40,7 @@ final class ManagerSearch {
           new Program("Chef", "\\b(chef|cinc)-client\\b", "/var/chef/cache/cookbooks"),
           new Program("Salt", "\\bsalt-minion\\b", "/var/cache/salt/minion/files/base"),
           new Program(
-              "Supervisor",
+              SupervisorSearch.NAME,
               "\\bsupervisord\\b",
               "/etc/supervisord.conf",
               "/etc/supervisord.d",

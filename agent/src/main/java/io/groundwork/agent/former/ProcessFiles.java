@@ -21,6 +21,8 @@ final class ProcessFiles {
   /** The position of the start time in the file stat, counted from the state. */
   private static final int START_FIELD = 19;
 
+  private static final int PARENT_FIELD = 1;
+
   private static final String DELETED = " (deleted)";
 
   private final MachineFiles files;
@@ -102,14 +104,14 @@ final class ProcessFiles {
   }
 
   Invocation invocation(NodeView view) throws IOException {
-    int uid = Integer.parseInt(field("status", "Uid:"));
+    int uid = uid();
     String limit = field("limits", "Max open files");
     String output = link("fd/1");
     return new Invocation(
         requiredLink("exe"),
         argv,
         JavaCommandLine.mainIndex(argv),
-        requiredLink("cwd"),
+        directory(),
         environment(),
         userName(view, uid),
         uid,
@@ -118,15 +120,39 @@ final class ProcessFiles {
         output != null && output.startsWith("/") && !output.startsWith("/dev/") ? output : null);
   }
 
+  int uid() throws IOException {
+    return Integer.parseInt(field("status", "Uid:"));
+  }
+
+  /** Returns its working directory. */
+  String directory() throws IOException {
+    return requiredLink("cwd");
+  }
+
+  /** Returns the pid of its parent; 0 if it has none, or has ended. */
+  int parentPid() throws IOException {
+    try {
+      return Integer.parseInt(statField(PARENT_FIELD));
+    } catch (IOException e) {
+      if (hasEnded()) {
+        return 0;
+      }
+      throw e;
+    }
+  }
+
   static String userName(NodeView view, int uid) throws IOException {
     NodeView.Account account = view.user(uid);
     return account == null ? Integer.toString(uid) : account.name();
   }
 
   long startTicks() throws IOException {
+    return Long.parseLong(statField(START_FIELD));
+  }
+
+  private String statField(int position) throws IOException {
     String stat = Files.readString(at("stat"), StandardCharsets.ISO_8859_1);
-    return Long.parseLong(
-        ProcFiles.words(stat.substring(stat.lastIndexOf(')') + 1)).get(START_FIELD));
+    return ProcFiles.words(stat.substring(stat.lastIndexOf(')') + 1)).get(position);
   }
 
   /**

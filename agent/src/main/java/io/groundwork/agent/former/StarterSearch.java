@@ -4,6 +4,7 @@ import io.groundwork.agent.former.FormerProcess.Configuration;
 import io.groundwork.agent.former.FormerProcess.Kind;
 import io.groundwork.agent.former.FormerStarter.Line;
 import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -57,18 +58,38 @@ final class StarterSearch {
   /**
    * @param all the processes of the machine
    */
-  List<FormerStarter> of(ProcessFiles process, List<ProcessFiles> all) throws IOException {
+  List<FormerStarter> of(ProcessFiles process, List<ProcessFiles> all, NodeView view)
+      throws IOException {
     List<FormerStarter.SystemdUnit> units =
-        new UnitSearch(service, startCommands, files, commands).of(process);
+        new ArrayList<>(new UnitSearch(service, startCommands, files, commands).of(process));
+    FormerStarter parent = new ParentSearch(files, commands, view, startCommands, all).of(process);
+    if (parent != null && !units.isEmpty() && units.get(0).runsIt()) {
+      // A manager in the member's own unit ends with that unit. Supervisor may run other programs,
+      // so it is spared, unless Groundwork needs the unit's name.
+      if (parent instanceof FormerStarter.SupervisorProgram
+          && !units.get(0).name().matches(service + "(-controller)?\\.service")) {
+        units.remove(0);
+      } else {
+        parent = null;
+      }
+    }
     List<FormerStarter.InitScript> scripts = initScripts(units);
     units.forEach(unit -> startCommands.addService(unit.name()));
     scripts.forEach(script -> startCommands.addService(MachineFiles.name(script.path())));
 
-    List<FormerStarter> starters = new ArrayList<>(units);
+    List<FormerStarter> starters = new ArrayList<>();
+    if (parent != null) {
+      starters.add(parent);
+    }
+    starters.addAll(units);
     starters.addAll(scripts);
     starters.addAll(lines(Line.Table.RC_LOCAL, RC_LOCAL));
     starters.addAll(lines(Line.Table.CRON, crontabs()));
-    starters.addAll(new ManagerSearch(service, files).of(all, crontabs()));
+    for (FormerStarter.Manager manager : new ManagerSearch(service, files).of(all, crontabs())) {
+      if (parent == null || !manager.name().equals(SupervisorSearch.NAME)) {
+        starters.add(manager);
+      }
+    }
     return starters;
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the unit that runs a process, and other units whose commands would start it. */
@@ -23,6 +24,12 @@ final class UnitSearch {
   /** Units that run the commands of others. A process in one of them is not its purpose. */
   private static final Pattern GENERAL =
       Pattern.compile("(rc[-.]local|crond?|cronie|atd|sshd?(@.*)?|user@.*|.*getty.*)\\.service");
+
+  /** What a unit of Groundwork never has; it has most other restrictions itself. */
+  private static final Pattern OWN_SETTING =
+      Pattern.compile(
+          "((?:Private(?!Devices)|ReadOnly|Inaccessible|IPAddress|Memory|CPU|IO|BlockIO|Nice"
+              + "|OOMScore|Limit(?!NOFILE)|ExecStartP)\\w*)\\s*=\\s*(.*)");
 
   private final String service;
   private final StartCommands startCommands;
@@ -108,7 +115,7 @@ final class UnitSearch {
     return UnitProperties.show(commands, PROPERTIES, List.of(unit)).get(0);
   }
 
-  private static SystemdUnit unit(String name, boolean runsIt, UnitProperties shown) {
+  private SystemdUnit unit(String name, boolean runsIt, UnitProperties shown) throws IOException {
     return new SystemdUnit(
         name,
         runsIt,
@@ -119,7 +126,26 @@ final class UnitSearch {
         shown.get("Restart").isEmpty() ? "no" : shown.get("Restart"),
         !shown.get("ExecStop").isBlank(),
         related(shown, "RequiredBy", "BoundBy", "ConsistsOf"),
-        related(shown, "WantedBy", "UpheldBy", "TriggeredBy"));
+        related(shown, "WantedBy", "UpheldBy", "TriggeredBy"),
+        ownSettings(shown));
+  }
+
+  /** Reads the files, because systemctl does not tell a setting from a default. */
+  private List<String> ownSettings(UnitProperties shown) throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (String file :
+        ProcFiles.words(shown.get("FragmentPath") + " " + shown.get("DropInPaths"))) {
+      String text = file.startsWith("/") ? files.text(file) : null;
+      for (String line : (text == null ? "" : text).lines().toList()) {
+        Matcher setting = OWN_SETTING.matcher(line.strip());
+        if (setting.matches() && setting.group(2).matches("|no|false|off|0")) {
+          names.remove(setting.group(1));
+        } else if (setting.matches()) {
+          names.add(setting.group(1));
+        }
+      }
+    }
+    return List.copyOf(names);
   }
 
   private static List<String> related(UnitProperties shown, String... relations) {

@@ -39,11 +39,7 @@ record ClosedParents(Map<String, FormerOwner> owners) {
   }
 
   static ClosedParents read(RecordValues values) throws IOException {
-    Map<String, FormerOwner> owners = new TreeMap<>();
-    for (String path : values.map(KEY).keySet()) {
-      owners.put(path, FormerOwner.read(values, KEY + "." + path));
-    }
-    return new ClosedParents(owners);
+    return new ClosedParents(FormerOwner.readAll(values, KEY));
   }
 
   void write(RecordValues values) {
@@ -53,13 +49,7 @@ record ClosedParents(Map<String, FormerOwner> owners) {
   /** Returns those that a user cannot pass through; all, for one that does not exist yet. */
   Map<String, FormerOwner> closedTo(@Nullable Account user) {
     Map<String, FormerOwner> closed = new TreeMap<>(owners);
-    closed
-        .values()
-        .removeIf(
-            owner ->
-                user != null
-                    && (owner.uid() == user.uid()
-                        || (owner.gid() == user.gid() && (owner.mode() & 0010) != 0)));
+    closed.values().removeIf(owner -> owner.admits(user));
     return closed;
   }
 

@@ -20,11 +20,12 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
 
   /** What is deleted. */
   public enum Content {
-    /** Partitions, metadata, snapshots, transaction logs and ids. */
+    /** Kafka's partitions, metadata, checkpoints and ids. */
     DATA(
         "meta\\.properties(\\.tmp)?|\\.lock|\\.kafka_cleanshutdown|bootstrap\\.checkpoint"
-            + "|(cleaner|log-start|recovery-point|replication)-offset-checkpoint(\\.tmp)?"
-            + "|myid(\\.before-takeover)?|zookeeper_server\\.pid|initialize"),
+            + "|(cleaner|log-start|recovery-point|replication)-offset-checkpoint(\\.tmp)?"),
+    /** ZooKeeper's snapshots, transaction logs and id. */
+    ZOOKEEPER_DATA("myid(\\.before-takeover)?|zookeeper_server\\.pid|initialize"),
     /** Text logs, also rotated ones. */
     LOGS(".+\\.(log|out)([.-][0-9][0-9.-]*(current)?)?(\\.gz)?");
 
@@ -39,17 +40,17 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
     }
   }
 
-  private static final Pattern PARTITION =
+  static final Pattern PARTITION =
       Pattern.compile(
           "[\\w.-]+-\\d+(\\.\\p{XDigit}{32}-(delete|future|stray))?|remote-log-index-cache");
-  private static final Pattern IN_PARTITION =
+  static final Pattern IN_PARTITION =
       Pattern.compile(
           "(\\d{20}(-\\d{10})?|\\d+_[\\w-]+)"
               + "\\.(log|index|timeindex|txnindex|snapshot|checkpoint)"
               + "(\\.(deleted|cleaned|swap|part|tmp))*"
               + "|(leader-epoch-checkpoint|partition\\.metadata|quorum-state)(\\.tmp)?");
-  private static final String VERSION = "version-2";
-  private static final Pattern IN_VERSION =
+  static final String VERSION = "version-2";
+  static final Pattern IN_VERSION =
       Pattern.compile(
           "(log|snapshot)\\.\\p{XDigit}+(\\.(gz|snappy))?"
               + "|(accepted|current|updating)Epoch(\\.tmp)?");
@@ -59,7 +60,7 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
 
   @Override
   public String id() {
-    return (content == Content.DATA ? "no data in " : "no logs in ") + path;
+    return (content == Content.LOGS ? "no logs in " : "no data in ") + path;
   }
 
   @Override
@@ -112,8 +113,8 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
     if (!isDirectory(node, entry)) {
       return content.has(name);
     }
-    boolean isVersion = name.equals(VERSION);
-    if (content != Content.DATA || !(isVersion || PARTITION.matcher(name).matches())) {
+    boolean isVersion = content == Content.ZOOKEEPER_DATA && name.equals(VERSION);
+    if (!isVersion && !(content == Content.DATA && PARTITION.matcher(name).matches())) {
       return false;
     }
     for (String file : node.list(entry)) {
@@ -129,7 +130,8 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
     return seen != null && seen.isDirectory();
   }
 
-  private static String some(List<String> names) {
+  /** Returns the first few names, and the number of the others. */
+  static String some(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
     return names.size() > NAMED ? first + " and " + (names.size() - NAMED) + " more" : first;
   }

@@ -26,8 +26,20 @@ import org.jspecify.annotations.Nullable;
  * @param uid of the former process
  */
 record FormerData(
-    List<DataPlace> places, Map<String, FormerOwner> owners, ClosedParents parents, int uid) {
+    List<DataPlace> places,
+    Map<String, FormerOwner> owners,
+    ClosedParents parents,
+    int uid,
+    Reowned reowned) {
   private static final Duration LIMIT = Duration.ofHours(1);
+
+  /** What a take-over gives to the service's user. */
+  enum Reowned {
+    /** What Kafka or ZooKeeper has written. */
+    DATA,
+    /** Everything in the directories, as version 1.1.0 did. */
+    ALL
+  }
 
   static FormerData of(NodeView node, List<DataPlace> places, int uid) throws IOException {
     Map<String, FormerOwner> owners = new TreeMap<>();
@@ -43,7 +55,7 @@ record FormerData(
       }
       owners.put(place.former(), FormerOwner.of(status));
     }
-    return new FormerData(places, owners, ClosedParents.of(node, places), uid);
+    return new FormerData(places, owners, ClosedParents.of(node, places), uid, Reowned.DATA);
   }
 
   static FormerData read(RecordValues values) throws IOException {
@@ -56,7 +68,13 @@ record FormerData(
       owners.put(former, FormerOwner.read(values, "data.owner." + former));
     }
     return new FormerData(
-        places, owners, ClosedParents.read(values), (int) values.number("start.uid"));
+        places,
+        owners,
+        ClosedParents.read(values),
+        (int) values.number("start.uid"),
+        values.number("format") == 1
+            ? Reowned.ALL
+            : values.constant("data.reowned", Reowned.class));
   }
 
   void write(RecordValues values) {
@@ -64,6 +82,7 @@ record FormerData(
     values.putList("data.former", places.stream().map(DataPlace::former).toList());
     values.putList("data.wanted", places.stream().map(DataPlace::wanted).toList());
     values.putMap("data.owner", owners);
+    values.put("data.reowned", reowned);
     parents.write(values);
   }
 
@@ -102,7 +121,7 @@ record FormerData(
   }
 
   /** Returns the directories that get another owner, by their former path. */
-  List<DataPlace> reowned(@Nullable Account user) {
+  List<DataPlace> changingOwner(@Nullable Account user) {
     return places.stream()
         .filter(place -> user == null || uid != user.uid() || owner(place).uid() != user.uid())
         .toList();
@@ -112,7 +131,13 @@ record FormerData(
     return Objects.requireNonNull(owners.get(place.former()));
   }
 
-  /** Moves the directories, and gives them to the service's user. */
+  /** Returns the entries of a directory at its former path. */
+  DataEntries entries(NodeView node, DataPlace place) throws IOException {
+    return DataEntries.of(
+        node, place, place.former(), places.stream().map(DataPlace::former).toList());
+  }
+
+  /** Moves the directories, and gives them and the data in them to the service's user. */
   void take(Node node, String user) throws IOException {
     Ownership wanted = Ownership.of(node, user, user);
     for (DirectoryMove move : moves()) {
@@ -122,8 +147,23 @@ record FormerData(
         node.link(move.from(), move.to());
       }
     }
-    for (DataPlace place : reowned(node.user(user))) {
-      reown(node, place.wanted(), wanted.uid(), wanted.gid());
+    List<String> directories = places.stream().map(DataPlace::wanted).toList();
+    for (DataPlace place : changingOwner(node.user(user))) {
+      // The directory comes first, so that its owner shows whether anything in it has changed.
+      DataEntries.chown(node, place.wanted(), wanted.uid(), wanted.gid());
+      DataEntries.of(node, place, place.wanted(), directories)
+          .chown(
+              node,
+              wanted.uid(),
+              wanted.gid(),
+              (name, status) -> DataEntries.isDataFile(name) || (uid != 0 && status.uid() == uid));
+    }
+    // The directories are closed before the way to them is opened.
+    for (String directory : directories) {
+      PathStatus status = node.stat(directory);
+      if (status != null) {
+        new FormerOwner(wanted.uid(), wanted.gid(), status.mode() & 0750).restore(node, directory);
+      }
     }
     parents.open(node, user);
   }
@@ -148,7 +188,7 @@ record FormerData(
     }
     for (DataPlace place : places) {
       FormerOwner owner = owner(place);
-      reown(node, place.former(), uid == 0 ? owner.uid() : uid, owner.gid());
+      giveBack(node, place, uid == 0 ? owner.uid() : uid, owner.gid());
       owner.restore(node, place.former());
       // zkServer.sh starts nothing while any process or thread has the number in this file.
       String pidFile = place.former() + "/zookeeper_server.pid";
@@ -157,6 +197,39 @@ record FormerData(
       }
     }
     parents.restore(node);
+  }
+
+  /** Changes only what the service's user owns, who is the present owner of the directory. */
+  private void giveBack(Node node, DataPlace place, int newUid, int newGid) throws IOException {
+    String path = place.former();
+    PathStatus directory = node.stat(path);
+    if (directory == null || directory.uid() == 0 || directory.uid() == newUid) {
+      return;
+    }
+    if (reowned == Reowned.ALL) {
+      String from = "--from=" + directory.uid();
+      CommandResult result =
+          node.run(
+              LIMIT, List.of("chown", "-R", "-P", "-h", from, newUid + ":" + newGid, "--", path));
+      if (!result.ok()) {
+        throw new IOException(
+            "the owner of " + path + " cannot be changed: " + result.output().strip());
+      }
+      return;
+    }
+    DataEntries entries = entries(node, place);
+    entries.chown(node, newUid, newGid, (name, status) -> status.uid() == directory.uid());
+    giveLogs(node, entries.logs(), directory.uid(), newUid, newGid);
+  }
+
+  private static void giveLogs(Node node, List<String> logs, int from, int newUid, int newGid)
+      throws IOException {
+    for (String log : logs) {
+      PathStatus status = node.stat(log);
+      if (status != null && status.isFile() && status.uid() == from) {
+        node.chown(log, newUid, newGid);
+      }
+    }
   }
 
   /**
@@ -175,33 +248,11 @@ record FormerData(
         continue;
       }
       List<String> logs =
-          node.list(path).stream().filter(ClusterFilesDeleted.Content.LOGS::has).toList();
-      for (String name : logs) {
-        reownFile(node, path + "/" + name, otherUid, otherGid);
-      }
+          DataEntries.children(node, path).stream().filter(DataEntries::isLog).toList();
+      giveLogs(node, logs, status.uid(), otherUid, otherGid);
       if (!logs.isEmpty()) {
         new FormerOwner(status.uid(), otherGid, status.mode() | 0070).restore(node, path);
       }
-    }
-  }
-
-  private static void reownFile(Node node, String path, int newUid, int newGid) throws IOException {
-    PathStatus status = node.stat(path);
-    if (status != null && status.isFile()) {
-      node.chown(path, newUid, newGid);
-    }
-  }
-
-  private static void reown(Node node, String path, int newUid, int newGid) throws IOException {
-    PathStatus status = node.stat(path);
-    if (status == null || !status.isDirectory()) {
-      return;
-    }
-    CommandResult result =
-        node.run(LIMIT, List.of("chown", "-R", "-P", "-h", newUid + ":" + newGid, "--", path));
-    if (!result.ok()) {
-      throw new IOException(
-          "the owner of " + path + " cannot be changed: " + result.output().strip());
     }
   }
 }

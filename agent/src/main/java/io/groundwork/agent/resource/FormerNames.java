@@ -27,11 +27,10 @@ record FormerNames(
   private static final String KEPT = ".kept-by-reset";
 
   static FormerNames read(RecordValues values) throws IOException {
-    Map<String, FormerOwner> directories = new TreeMap<>();
-    for (String path : values.map("name.directory").keySet()) {
-      directories.put(path, FormerOwner.read(values, "name.directory." + path));
-    }
-    return new FormerNames(values.list("name.aside"), values.list("name.created"), directories);
+    return new FormerNames(
+        values.list("name.aside"),
+        values.list("name.created"),
+        FormerOwner.readAll(values, "name.directory"));
   }
 
   void write(RecordValues values) {
@@ -76,9 +75,11 @@ record FormerNames(
   FormerNames withProtected(NodeView node) throws IOException {
     Map<String, FormerOwner> all = new TreeMap<>(directories);
     for (String path : setAside) {
-      FormerOwner parent = directories.get(path.substring(0, path.lastIndexOf('/')));
+      boolean isOpened =
+          directories.entrySet().stream()
+              .anyMatch(each -> each.getValue().isClosed() && path.startsWith(each.getKey() + "/"));
       PathStatus status = node.stat(path + ASIDE) == null ? node.stat(path) : null;
-      if (parent != null && parent.isClosed() && status != null && status.isFile()) {
+      if (isOpened && status != null && status.isFile()) {
         all.putIfAbsent(path, FormerOwner.of(status));
       }
     }
@@ -94,7 +95,7 @@ record FormerNames(
       if (node.stat(path + ASIDE) == null && node.stat(path) != null) {
         PathStatus file = directories.containsKey(path) ? node.stat(path) : null;
         if (file != null && file.isFile()) {
-          node.chmod(path, file.mode() & 0770);
+          node.chmod(path, file.mode() & 0700);
         }
         TreeRemoval.rename(node, path, path + ASIDE);
       }

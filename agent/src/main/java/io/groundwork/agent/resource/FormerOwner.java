@@ -1,9 +1,13 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The owner, group and mode that a path had before a take-over. */
 record FormerOwner(int uid, int gid, int mode) {
@@ -21,6 +25,15 @@ record FormerOwner(int uid, int gid, int mode) {
         Integer.parseInt(words[0]), Integer.parseInt(words[1]), Integer.parseInt(words[2], 8));
   }
 
+  /** Reads the owners of several paths. */
+  static Map<String, FormerOwner> readAll(RecordValues values, String name) throws IOException {
+    Map<String, FormerOwner> owners = new TreeMap<>();
+    for (String path : values.map(name).keySet()) {
+      owners.put(path, read(values, name + "." + path));
+    }
+    return owners;
+  }
+
   /** Gives the path these attributes again, if it still exists. */
   void restore(Node node, String path) throws IOException {
     PathStatus now = node.stat(path);
@@ -34,6 +47,12 @@ record FormerOwner(int uid, int gid, int mode) {
   /** Checks whether other users could not enter the directory. */
   boolean isClosed() {
     return (mode & 0001) == 0;
+  }
+
+  /** Checks whether a user can pass through the directory; null is one that does not exist yet. */
+  boolean admits(@Nullable Account user) {
+    return !isClosed()
+        || (user != null && (uid == user.uid() || (gid == user.gid() && (mode & 0010) != 0)));
   }
 
   @Override

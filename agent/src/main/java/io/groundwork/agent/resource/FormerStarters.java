@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.former.FormerStarter;
+import io.groundwork.agent.former.FormerStarter.SupervisorProgram;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the units, rc.local and cron from starting a former process again.
+ * Keeps the units, rc.local, cron and Supervisor from starting a former process again.
  *
  * <p>A unit gets a drop-in with a condition that fails, and without its stop command and its
  * restarts. Unlike a masked unit, it then does not fail the units that require it, or the upgrade
@@ -25,9 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param units the former units, also those that systemd generates from init scripts
  * @param links the links that start them at boot, with their targets
+ * @param supervisor null unless Supervisor ran the process
  */
-record FormerStarters(List<String> units, Map<String, String> links, List<StartLine> lines) {
-  static final FormerStarters NONE = new FormerStarters(List.of(), Map.of(), List.of());
+record FormerStarters(
+    List<String> units,
+    Map<String, String> links,
+    List<StartLine> lines,
+    @Nullable SupervisorControl supervisor) {
+  static final FormerStarters NONE = new FormerStarters(List.of(), Map.of(), List.of(), null);
 
   static final String UNITS = "/etc/systemd/system";
 
@@ -36,7 +42,11 @@ record FormerStarters(List<String> units, Map<String, String> links, List<StartL
     for (String file : values.list("starter.file")) {
       lines.add(new StartLine(file, values.get("starter.line." + lines.size())));
     }
-    return new FormerStarters(values.list("starter.unit"), values.map("starter.link"), lines);
+    return new FormerStarters(
+        values.list("starter.unit"),
+        values.map("starter.link"),
+        lines,
+        SupervisorControl.read(values));
   }
 
   void write(RecordValues values) {
@@ -44,6 +54,9 @@ record FormerStarters(List<String> units, Map<String, String> links, List<StartL
     values.putMap("starter.link", links);
     values.putList("starter.file", lines.stream().map(StartLine::file).toList());
     values.putList("starter.line", lines.stream().map(StartLine::text).toList());
+    if (supervisor != null) {
+      supervisor.write(values);
+    }
   }
 
   /**
@@ -76,7 +89,16 @@ record FormerStarters(List<String> units, Map<String, String> links, List<StartL
         allLinks.putAll(bootLinks(node, name));
       }
     }
-    return new FormerStarters(allUnits, allLinks, List.copyOf(allLines));
+    return new FormerStarters(allUnits, allLinks, List.copyOf(allLines), supervisor)
+        .withSupervisorOf(process);
+  }
+
+  /** Returns these starters together with the program of Supervisor that runs a process, if any. */
+  FormerStarters withSupervisorOf(FormerProcess process) {
+    SupervisorProgram program = process.starter(SupervisorProgram.class);
+    return program == null
+        ? this
+        : new FormerStarters(units, links, lines, new SupervisorControl(program));
   }
 
   /** Checks whether Groundwork has written the file of a unit. */
@@ -115,11 +137,14 @@ record FormerStarters(List<String> units, Map<String, String> links, List<StartL
         active.add("a line of " + line.file());
       }
     }
+    if (supervisor != null && supervisor.isEnabled(node, ours)) {
+      active.add(supervisor.program().description());
+    }
     return active.stream().distinct().toList();
   }
 
   /**
-   * Switches all starters off. The processes of the units keep running.
+   * Switches all starters off. Supervisor stops its program; the units keep running.
    *
    * @param isReplaced whether the name {@code ours} already stands for Groundwork's unit
    */
@@ -152,6 +177,9 @@ record FormerStarters(List<String> units, Map<String, String> links, List<StartL
       }
     }
     Systemctl.reload(node);
+    if (supervisor != null) {
+      supervisor.disable(node, ours);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.former.FormerProcess;
+import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
@@ -16,7 +17,13 @@ import java.util.Map;
  *     reads them
  */
 public record HandBack(String unit, Map<String, String> accepted) implements Resource {
+  /** The aspect of the drift that says that nothing will start the former process at boot. */
+  public static final String BOOT = "boot";
+
   private static final Duration START_LIMIT = Duration.ofMinutes(1);
+
+  /** How long an unknown manager gets to start the process again, as it has done before. */
+  private static final Duration RESTART_LIMIT = Duration.ofSeconds(30);
 
   @Override
   public String id() {
@@ -48,6 +55,9 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
             runs ? Drift.RESTART : Drift.RUNNING,
             runs ? "run by Groundwork" : "no",
             "run by the former installation"));
+    if (record.start().unit() == null && record.starters().equals(FormerStarters.NONE)) {
+      drift.add(new Difference(BOOT, "started at boot", "started by nothing after the next boot"));
+    }
     for (DirectoryMove move : record.data().moves()) {
       drift.add(new Difference("place", "the data in " + move.to(), "moved to " + move.from()));
     }
@@ -60,6 +70,10 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
     if (found == null) {
       return;
     }
+    SupervisorControl recorded = found.starters().supervisor();
+    if (recorded != null && found.progress() == TakeoverRecord.Progress.TAKEN_OVER) {
+      recorded.requireStartable(node, unit);
+    }
     TakeoverRecord record = found.with(TakeoverRecord.Progress.HANDING_BACK).save(node);
     boolean isInstalled = FormerStarters.isGroundworks(node, unit);
     if (isInstalled) {
@@ -70,8 +84,12 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
       Systemctl.stopAlone(node, unit);
     }
     FormerProcess process = new FormerMemberSearch(node).process(record);
-    if (process != null && (isInstalled || record.data().isTaken(node))) {
-      FormerStart.stop(node, process);
+    boolean hasReturned = false;
+    if (process != null
+        && (isInstalled || record.data().isTaken(node) || isOrphan(record, process))) {
+      record = record.with(record.starters().withSupervisorOf(process)).save(node);
+      hasReturned = process.unit() == null;
+      stop(node, record, process);
       process = null;
     }
     if (process == null) {
@@ -82,19 +100,62 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
     if (process == null) {
       record.data().giveBack(node);
     }
+    record.closed().restore(node);
     restoreSharedDirectories(node, record);
     record.starters().enableUnits(node, unit);
+    SupervisorControl supervisor = record.starters().supervisor();
+    if (supervisor != null) {
+      supervisor.enable(node, unit);
+    }
     if (process == null) {
-      record.start().start(node, unit);
+      start(node, record, hasReturned);
     }
     // After the start, so that a watchdog does not start a second process.
     record.starters().enableLines(node, unit);
-    if (!Polling.until(START_LIMIT, () -> new FormerMemberSearch(node).process(record) != null)) {
+    if (!awaitProcess(node, record, START_LIMIT)) {
       throw new IOException(
-          "the former process does not start; see its log, and journalctl -u "
-              + record.start().startedUnit(unit));
+          "the former process does not start; see its log, and "
+              + (supervisor == null
+                  ? "journalctl -u " + record.start().startedUnit(unit)
+                  : "supervisorctl tail " + supervisor.program().id()));
     }
     record.delete(node);
+  }
+
+  /** A process outlives the program of Supervisor if a script has started it without exec. */
+  private static boolean isOrphan(TakeoverRecord record, FormerProcess process) {
+    return record.starters().supervisor() != null
+        && process.starter(FormerStarter.SupervisorProgram.class) == null
+        && process.starter(FormerStarter.Parent.class) == null;
+  }
+
+  private void stop(Node node, TakeoverRecord record, FormerProcess process) throws IOException {
+    SupervisorControl supervisor = record.starters().supervisor();
+    if (supervisor != null) {
+      supervisor.disable(node, unit);
+    }
+    FormerStart.stop(node, process);
+  }
+
+  /**
+   * Starts the process the way it was started. A copy of a process that its manager restarts would
+   * compete with it for the ports and the data.
+   *
+   * @param hasReturned whether something other than a unit has started it during the take-over
+   */
+  private void start(Node node, TakeoverRecord record, boolean hasReturned) throws IOException {
+    SupervisorControl supervisor = record.starters().supervisor();
+    if (supervisor != null) {
+      supervisor.start(node);
+    } else if (record.start().unit() != null
+        || !awaitProcess(node, record, hasReturned ? RESTART_LIMIT : Duration.ZERO)) {
+      record.start().start(node, unit);
+    }
+  }
+
+  private static boolean awaitProcess(Node node, TakeoverRecord record, Duration limit)
+      throws IOException {
+    return Polling.until(limit, () -> new FormerMemberSearch(node).process(record) != null);
   }
 
   /** Former processes of one user may log to one directory, which another service now owns. */

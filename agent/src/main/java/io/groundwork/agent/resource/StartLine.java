@@ -81,16 +81,20 @@ record StartLine(String file, String text) {
 
   private static void rewrite(Node node, String file, UnaryOperator<String> change)
       throws IOException {
+    write(node, file, lines(node, file).stream().map(change).toList());
+  }
+
+  /** Replaces the lines of a file, if it exists and has others. Its owner and mode stay. */
+  static void write(Node node, String file, List<String> after) throws IOException {
     PathStatus status = node.stat(file);
-    List<String> before = lines(node, file);
-    List<String> after = before.stream().map(change).toList();
-    if (status != null && !after.equals(before)) {
+    if (status != null && !after.equals(lines(node, file))) {
       byte[] content = String.join("\n", after).getBytes(StandardCharsets.ISO_8859_1);
       node.write(file, content, status.uid(), status.gid(), status.mode());
     }
   }
 
-  private static List<String> lines(NodeView node, String file) throws IOException {
+  /** Returns the lines of a file, with one character for each byte; none if it is missing. */
+  static List<String> lines(NodeView node, String file) throws IOException {
     PathStatus status = node.stat(file);
     if (status == null) {
       return List.of();

@@ -4,6 +4,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the systemctl commands that change something. */
@@ -21,7 +22,20 @@ final class Systemctl {
   }
 
   static void run(Node node, String verb, String unit) throws IOException {
-    check(node.run(LIMIT, List.of("systemctl", verb, "--", unit)), verb + " " + unit);
+    List<String> argv = new ArrayList<>(List.of("systemctl", verb, "--", unit));
+    if (verb.matches("enable|disable") && hidesInitScript(node, unit)) {
+      argv.addAll(0, List.of("env", "SYSTEMCTL_SKIP_SYSV=1"));
+    }
+    check(node.run(LIMIT, argv), verb + " " + unit);
+  }
+
+  /**
+   * systemctl also enables and disables an init script that has the unit's name, and fails if that
+   * has no header. Beside a unit of Groundwork, such a script is another installation's.
+   */
+  private static boolean hidesInitScript(Node node, String unit) throws IOException {
+    return node.stat("/etc/init.d/" + unit.replaceFirst("\\.service$", "")) != null
+        && FormerStarters.isGroundworks(node, unit);
   }
 
   /** Brings a unit to rest, without stopping the units that require it. */

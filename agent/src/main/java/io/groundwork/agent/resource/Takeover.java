@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.former.FormerProcess;
+import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
@@ -11,6 +12,7 @@ import io.groundwork.agent.takeover.TakeoverTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ public record Takeover(
     implements Resource {
   /** The aspect of the drift that says that the former process runs. */
   public static final String PROCESS = "process";
+
+  /** Begins the error that says that something has started the former process again. */
+  public static final String RUNS_AGAIN = "the former process runs again";
 
   /** The aspect of the drift that says that an earlier run was interrupted. */
   static final String PROGRESS = "progress";
@@ -60,7 +65,7 @@ public record Takeover(
       FormerMember member = search.member(target);
       FormerProcess process = requireRunning(member);
       TakeoverRecord planned = TakeoverRecord.of(node, Objects.requireNonNull(member), process);
-      return new TakeoverReview(node, this, planned).drift(process);
+      return new TakeoverReview(node, this, planned).drift(process, search.processes());
     }
     List<String> begun = record.data().places().stream().map(DataPlace::wanted).distinct().toList();
     if (!Set.copyOf(begun).equals(Set.copyOf(target.directories()))) {
@@ -105,6 +110,7 @@ public record Takeover(
     }
     FormerProcess process = search.process(record);
     if (process != null) {
+      requireControl(process);
       record = record.with(record.starters().with(node, process, search.processes()));
     }
     record = record.with(TakeoverRecord.Progress.STOPPING).save(node);
@@ -114,6 +120,11 @@ public record Takeover(
     }
     FormerStarters.release(node, record.start().unit(), unit);
     requireStopped(node, record);
+    Map<String, FormerOwner> exposed = ExposureSearch.find(node, this, record);
+    record = record.with(record.closed().with(node, exposed.keySet())).save(node);
+    for (Map.Entry<String, FormerOwner> entry : exposed.entrySet()) {
+      entry.getValue().restore(node, entry.getKey());
+    }
     record.data().take(node, user);
     // Directories first: the files below a link are the former installation's own.
     record = record.with(record.names().withDirectories(node, directories)).save(node);
@@ -125,17 +136,30 @@ public record Takeover(
     record.with(TakeoverRecord.Progress.STOPPED).save(node);
   }
 
+  /** The plan has refused such a parent, but the process may have been restarted since. */
+  private static void requireControl(FormerProcess process) throws IOException {
+    FormerStarter.Parent parent = process.starter(FormerStarter.Parent.class);
+    if (parent != null) {
+      throw new IOException(
+          parent.description() + " would start the former process again: " + parent.obstacle());
+    }
+  }
+
   /** Fails if something has started the former process again. */
   private static void requireStopped(NodeView node, TakeoverRecord record) throws IOException {
     FormerProcess again = new FormerMemberSearch(node).process(record);
     if (again != null) {
-      throw new IOException(
-          "the former process runs again, as process "
-              + again.pid()
-              + ", started by "
-              + FormerMember.startedBy(again)
-              + "; keep that from starting it");
+      throw new IOException(runsAgain(again) + "; keep that from starting it");
     }
+  }
+
+  /** Says that something has started the former process again. */
+  public static String runsAgain(FormerProcess process) {
+    return RUNS_AGAIN
+        + ", as process "
+        + process.pid()
+        + ", started by "
+        + FormerMember.startedBy(process);
   }
 
   /** Returns the paths that must be free. Files among the data, such as an id, stay in use. */
@@ -184,7 +208,10 @@ public record Takeover(
       TakeoverRecord record = TakeoverRecord.read(node, unit);
       return record != null && record.progress() == TakeoverRecord.Progress.TAKEN_OVER
           ? Drift.NONE
-          : Drift.of("confirmed", "no", "after the gates of " + unit);
+          : Drift.of(
+              "confirmed",
+              "not yet",
+              "once " + unit + " is healthy; otherwise the former process starts again");
     }
 
     @Override

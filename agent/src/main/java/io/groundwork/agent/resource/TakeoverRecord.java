@@ -28,10 +28,13 @@ record TakeoverRecord(
     FormerStart start,
     FormerStarters starters,
     FormerData data,
-    FormerNames names) {
+    FormerNames names,
+    ClosedEntries closed) {
   static final String DIRECTORY = FormerMember.RECORDS;
 
-  private static final int FORMAT = 1;
+  /** Format 1 has neither closed entries nor Supervisor, and its take-over changed more owners. */
+  private static final int FORMAT = 2;
+
   private static final int MOST = 16 << 20;
 
   /** What has been done. */
@@ -57,7 +60,8 @@ record TakeoverRecord(
         FormerStart.of(process),
         FormerStarters.NONE,
         FormerData.of(node, member.data(), process.invocation().uid()),
-        FormerNames.NONE);
+        FormerNames.NONE,
+        ClosedEntries.NONE);
   }
 
   static String path(String unit) {
@@ -72,12 +76,12 @@ record TakeoverRecord(
     }
     RecordValues values =
         RecordValues.parse(path, new String(node.read(path, MOST), StandardCharsets.UTF_8));
-    if (values.number("format") != FORMAT) {
+    if (values.number("format") < 1 || values.number("format") > FORMAT) {
       throw new IOException(
           path
               + " has format "
               + values.get("format")
-              + ", and this version of Groundwork reads format "
+              + ", and this version of Groundwork reads formats 1 to "
               + FORMAT);
     }
     return new TakeoverRecord(
@@ -88,7 +92,8 @@ record TakeoverRecord(
         FormerStart.read(values),
         FormerStarters.read(values),
         FormerData.read(values),
-        FormerNames.read(values));
+        FormerNames.read(values),
+        ClosedEntries.read(values));
   }
 
   /** Returns the records of all units. */
@@ -114,6 +119,7 @@ record TakeoverRecord(
     starters.write(values);
     data.write(values);
     names.write(values);
+    closed.write(values);
     if (node.stat(DIRECTORY) == null) {
       ParentDirectories.make(node, DIRECTORY);
       node.makeDirectory(DIRECTORY, 0, 0, 0700);
@@ -130,15 +136,23 @@ record TakeoverRecord(
   }
 
   TakeoverRecord with(Progress other) {
-    return new TakeoverRecord(unit, other, version, properties, start, starters, data, names);
+    return new TakeoverRecord(
+        unit, other, version, properties, start, starters, data, names, closed);
   }
 
   TakeoverRecord with(FormerStarters other) {
-    return new TakeoverRecord(unit, progress, version, properties, start, other, data, names);
+    return new TakeoverRecord(
+        unit, progress, version, properties, start, other, data, names, closed);
   }
 
   TakeoverRecord with(FormerNames other) {
-    return new TakeoverRecord(unit, progress, version, properties, start, starters, data, other);
+    return new TakeoverRecord(
+        unit, progress, version, properties, start, starters, data, other, closed);
+  }
+
+  TakeoverRecord with(ClosedEntries other) {
+    return new TakeoverRecord(
+        unit, progress, version, properties, start, starters, data, names, other);
   }
 
   /** Checks whether a process is the recorded one, or a later start of it. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Says what a take-over will do, and refuses one that could not be completed or handed back. */
 final class TakeoverReview {
@@ -25,14 +26,29 @@ final class TakeoverReview {
     this.record = record;
   }
 
-  /** Returns the changes to a process that nothing has been done to. */
-  Drift drift(FormerProcess process) throws IOException {
+  /**
+   * Returns the changes to a process that nothing has been done to.
+   *
+   * @param all the former processes on the node
+   */
+  Drift drift(FormerProcess process, List<FormerProcess> all) throws IOException {
     Drift.Collector drift = new Drift.Collector();
     drift.add(running(process));
     for (FormerStarter starter : process.starters()) {
-      if (!(starter instanceof FormerStarter.Manager)) {
+      if (starter instanceof FormerStarter.SupervisorProgram program) {
+        drift.add(new Difference("starter", starter.description(), effect(program)));
+      } else if (!(starter instanceof FormerStarter.Manager
+          || starter instanceof FormerStarter.Parent)) {
         drift.add(new Difference("starter", starter.description(), "disabled"));
       }
+    }
+    FormerStarter.SystemdUnit unit = process.unit();
+    if (unit != null && !unit.ownSettings().isEmpty()) {
+      drift.add(
+          new Difference(
+              "settings",
+              String.join(", ", unit.ownSettings()) + " of " + unit.description(),
+              "left out; add what you need in a drop-in after the take-over"));
     }
     for (DirectoryMove move : record.data().moves()) {
       requireMovable(move, process);
@@ -40,12 +56,25 @@ final class TakeoverReview {
     }
     Account user = node.user(takeover.user());
     Set<String> named = new HashSet<>();
-    for (DataPlace place : record.data().reowned(user)) {
+    for (DataPlace place : record.data().places()) {
+      new SharedDataCheck(node, record.data(), user, process, all).require(place);
+    }
+    for (DataPlace place : record.data().changingOwner(user)) {
       if (named.add(place.former())) {
         String owner = DataOwner.name(node, record.data().owner(place).uid());
         drift.add(
             new Difference(
                 "owner", place.former() + " of " + owner, "given to user " + takeover.user()));
+        List<String> others = record.data().entries(node, place).others();
+        if (!others.isEmpty()) {
+          drift.add(
+              new Difference(
+                  "others",
+                  names(others, place.former()),
+                  "left to their owners, in a directory that only root and user "
+                      + takeover.user()
+                      + " can enter"));
+        }
       }
     }
     for (String parent : record.data().parents().closedTo(user).keySet()) {
@@ -55,18 +84,19 @@ final class TakeoverReview {
               parent + ", closed to user " + takeover.user(),
               "opened for passing through (o+x)"));
     }
-    FormerNames names = FormerNames.NONE.withDirectories(node, takeover.directories());
-    for (Map.Entry<String, FormerOwner> directory : names.directories().entrySet()) {
-      List<String> files =
-          directory.getValue().isClosed() ? readableByAll(directory.getKey()) : List.of();
-      if (!files.isEmpty()) {
-        drift.add(
-            new Difference(
-                "mode",
-                String.join(", ", files) + " in " + directory.getKey(),
-                "readable by all users; change their modes if they hold passwords"));
-      }
+    Map<String, List<String>> exposed = new TreeMap<>();
+    for (String path : ExposureSearch.find(node, takeover, record).keySet()) {
+      String directory = path.substring(0, path.lastIndexOf('/'));
+      exposed.computeIfAbsent(directory, key -> new ArrayList<>()).add(path);
     }
+    exposed.forEach(
+        (directory, paths) ->
+            drift.add(
+                new Difference(
+                    "mode",
+                    names(paths, directory),
+                    "closed to the users whom only a directory above has kept out")));
+    FormerNames names = FormerNames.NONE.withDirectories(node, takeover.directories());
     for (String path : names.with(node, takeover.paths(node, record)).setAside()) {
       if (names.setAside().stream().noneMatch(link -> path.startsWith(link + "/"))) {
         drift.add(new Difference("name", path, "renamed to " + path + FormerNames.ASIDE));
@@ -75,27 +105,26 @@ final class TakeoverReview {
     return drift.drift();
   }
 
+  /** Has no pid, so that the plan shows the same change on several hosts once. */
   static Difference running(FormerProcess process) {
     return new Difference(
-        Takeover.PROCESS,
-        "process " + process.pid() + " of user " + process.invocation().user(),
-        "stopped");
+        Takeover.PROCESS, "the former process of user " + process.invocation().user(), "stopped");
   }
 
-  /** Returns the files that stay in a directory below /etc, which gets the mode 0755. */
-  private List<String> readableByAll(String directory) throws IOException {
-    List<String> names = new ArrayList<>();
-    for (String name : directory.startsWith("/etc/") ? node.list(directory) : List.<String>of()) {
-      String path = directory + "/" + name;
-      PathStatus status = node.stat(path);
-      if (status != null
-          && status.isFile()
-          && (status.mode() & 0004) != 0
-          && !takeover.files().contains(path)) {
-        names.add(name);
-      }
-    }
-    return names;
+  private static String effect(FormerStarter.SupervisorProgram program) {
+    return "stopped through Supervisor, which kills it after "
+        + program.stopSeconds()
+        + " s, and "
+        + (program.isAlone()
+            ? "disabled"
+            : "set to autostart=false; 'supervisorctl start all' would still start it");
+  }
+
+  private static String names(List<String> paths, String directory) {
+    return ClusterFilesDeleted.some(
+            paths.stream().map(path -> path.substring(directory.length() + 1)).toList())
+        + " in "
+        + directory;
   }
 
   private void requireMovable(DirectoryMove move, FormerProcess process) throws IOException {

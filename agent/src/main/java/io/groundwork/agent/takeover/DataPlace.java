@@ -8,6 +8,11 @@ package io.groundwork.agent.takeover;
  * @param wanted its path in the inventory; the same as {@code former} unless it moves
  */
 public record DataPlace(String property, String former, String wanted) {
+  /** Checks whether ZooKeeper, not Kafka, keeps its data there. */
+  public boolean isOfZooKeeper() {
+    return property.equals("dataDir") || property.equals("dataLogDir");
+  }
+
   public boolean moves() {
     return !former.equals(wanted);
   }

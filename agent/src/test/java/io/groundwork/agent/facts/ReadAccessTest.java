@@ -45,4 +45,23 @@ class ReadAccessTest {
     assertThat(facts).containsOnlyKeys(request);
     assertThat(facts.get(request).content()).isEqualTo(answer);
   }
+
+  @ParameterizedTest
+  @CsvSource({"rwxr-xr-x, ''", "rwxr-x---, 500", "rwx------, denied"})
+  void whatATakeoverWillCloseInTheConfigurationCountsAsClosed(String directory, String answer)
+      throws IOException {
+    Path secrets = Files.createDirectories(root.resolve("etc/no-such-service/secrets"));
+    Files.writeString(root.resolve("etc/passwd"), "root:x:0:0::/root:/bin/sh\n");
+    Files.writeString(secrets.resolve("jaas.conf"), "secret");
+    Files.setPosixFilePermissions(secrets.getParent(), PosixFilePermissions.fromString(directory));
+    Files.setAttribute(secrets.getParent(), "unix:gid", 500);
+    String request =
+        ReadAccess.evidence("no-such-service", "/etc/no-such-service/secrets/jaas.conf");
+
+    Map<String, Facts.FileFact> facts =
+        new PathEvidence(root, new LiveView(root, new SystemCommands()), new SystemCommands())
+            .of(List.of(request));
+
+    assertThat(facts.get(request).content()).isEqualTo(answer);
+  }
 }

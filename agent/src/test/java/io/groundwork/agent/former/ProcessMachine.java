@@ -2,6 +2,7 @@ package io.groundwork.agent.former;
 
 import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.TestFiles;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.FormerProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,9 @@ import java.util.Map;
 final class ProcessMachine {
   /** When every process starts; files are a minute older. */
   static final long START_MILLIS = 1_700_000_100_000L;
+
+  /** What supervisorctl prints. */
+  String supervisorAnswer = "";
 
   private final Path root;
   private final SystemdRelease systemd;
@@ -67,11 +71,17 @@ final class ProcessMachine {
     link(proc + "/root", root.toString());
   }
 
+  void parent(int pid, int parent) throws IOException {
+    file("/proc/" + pid + "/stat", pid + " (a) S " + parent + " 0".repeat(17) + " 10000 5 6\n");
+  }
+
   FormerProcesses find() throws IOException {
     return new FormerProcessFinder(
             root,
             (limit, argv) ->
-                systemd.show(argv, unit -> units.getOrDefault(unit, "LoadState=not-found\n")))
+                argv.contains("supervisorctl")
+                    ? new CommandResult(0, supervisorAnswer)
+                    : systemd.show(argv, unit -> units.getOrDefault(unit, "LoadState=not-found\n")))
         .find();
   }
 }

@@ -70,7 +70,23 @@ class StarterSearchTest {
                 "always",
                 true,
                 List.of("app.service"),
+                List.of(),
                 List.of()));
+  }
+
+  @Test
+  void limitsAndRestrictionsOfTheUnitAreNamedUnlessADropInSwitchesThemOff() throws IOException {
+    String file = "/etc/systemd/system/kafka.service";
+    machine.file(
+        file,
+        "[Service]\nPrivateTmp=true\nPrivateUsers=yes\nProtectHome=yes\nLimitNOFILE=9\n#Nice=5\n");
+    machine.file(file + ".d/a.conf", "[Service]\nPrivateUsers=no\nMemoryMax = 8G\n");
+    machine.unit("kafka.service", "FragmentPath=%1$s\nDropInPaths=%1$s.d/a.conf\n".formatted(file));
+
+    assertThat(starters("kafka.service"))
+        .singleElement()
+        .extracting("ownSettings")
+        .isEqualTo(List.of("MemoryMax", "PrivateTmp"));
   }
 
   @ParameterizedTest

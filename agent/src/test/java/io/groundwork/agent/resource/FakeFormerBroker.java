@@ -21,6 +21,7 @@ final class FakeFormerBroker {
   String unit;
 
   String unitFileState = "enabled";
+  List<String> unitSettings = List.of();
   String data = DATA;
   int uid;
   int pid;
@@ -28,6 +29,9 @@ final class FakeFormerBroker {
 
   /** Whether something that cannot be switched off starts it again at once. */
   boolean isSupervised;
+
+  /** Null unless Supervisor has it as a program. */
+  FakeSupervisor supervisor;
 
   /** How often a stop script has run, which signals all brokers and controllers. */
   int stopScripts;
@@ -48,6 +52,9 @@ final class FakeFormerBroker {
   }
 
   void start() throws IOException {
+    if (pid != 0) {
+      throw new AssertionError("a second process beside " + pid);
+    }
     pid = nextPid++;
     machine.put("/proc/" + pid + "/stat", pid + " (java) S" + " 0".repeat(16) + " 70 0 5000 0\n");
     if (unit != null) {
@@ -62,9 +69,13 @@ final class FakeFormerBroker {
     pid = 0;
     boolean isTamed = unit == null || isBlocked(unit);
     stopScripts += isTamed ? 0 : 1;
-    if (!isTamed || isSupervised) {
+    if (!isTamed || isSupervised || isChildOfSupervisor()) {
       start();
     }
+  }
+
+  private boolean isChildOfSupervisor() {
+    return supervisor != null && supervisor.runsBroker();
   }
 
   private boolean isBlocked(String name) {
@@ -94,6 +105,9 @@ final class FakeFormerBroker {
       return new FormerProcesses(List.of(), List.of(), List.of());
     }
     List<FormerStarter> all = new ArrayList<>(starters);
+    if (isChildOfSupervisor()) {
+      all.add(0, supervisor.program);
+    }
     if (unit != null) {
       all.add(
           0,
@@ -107,7 +121,8 @@ final class FakeFormerBroker {
               "always",
               true,
               List.of(),
-              List.of()));
+              List.of(),
+              unitSettings));
     }
     FormerProcess process =
         new FormerProcess(

@@ -3,211 +3,21 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.engine.DriftDetector;
-import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.former.FormerStarter;
-import io.groundwork.agent.node.Node;
 import io.groundwork.agent.takeover.DataPlace;
-import io.groundwork.agent.takeover.TakeoverTarget;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Takes a simulated broker over on a real file system, and hands it back. */
-class TakeoverTest {
-  private static final String UNIT = "kafka.service";
-  private static final String UNITS = "/etc/systemd/system/";
-  private static final String PROPERTIES = "/etc/kafka/server.properties";
-  private static final String OURS = "# Written by Groundwork\n";
-  private static final int KAFKA = 990;
-  private static final HandBack HAND_BACK = new HandBack(UNIT);
-
-  @TempDir Path root;
-  private int machines;
-  private TempMachine machine;
-  private FakeFormerBroker former;
-  private String wanted;
-
-  /** How the broker was installed. */
-  enum Layout {
-    /** With Groundwork's names, as links into its own tree, and a user of its own. */
-    SAME_NAMES,
-    /** With a unit of another name. */
-    OTHER_UNIT,
-    /** By root, from rc.local and cron, with its data in /tmp, which is another file system. */
-    SCRIPTS
-  }
-
-  private void install(Layout layout) throws IOException {
-    machine = new TempMachine(Files.createDirectory(root.resolve("machine" + machines++)));
-    former = machine.former;
-    machine.put(
-        "/etc/passwd",
-        "root:x:0:0::/:/bin/sh\nkafka:x:990:990::/:/bin/sh\nformer:x:1005:1005::/:/bin/sh\n");
-    machine.put("/etc/group", "root:x:0:\nkafka:x:990:\n");
-    for (String directory :
-        List.of("/var/lib/groundwork", "/var/log", UNITS + "multi-user.target.wants")) {
-      Files.createDirectories(machine.at(directory));
-    }
-    wanted = "/var/lib/kafka";
-    if (layout == Layout.SCRIPTS) {
-      machine.put(
-          "/etc/rc.local",
-          "#!/bin/sh\nif true; then\n  /opt/former/start \\\n    -daemon\nfi\nother\n");
-      machine.put("/etc/cron.d/kafka", "# für Kafka\n* * * * * root /opt/former/start\n");
-      former.starters.add(
-          new FormerStarter.Line(FormerStarter.Line.Table.RC_LOCAL, "/etc/rc.local", 3, ""));
-      former.starters.add(
-          new FormerStarter.Line(FormerStarter.Line.Table.CRON, "/etc/cron.d/kafka", 2, ""));
-      former.install();
-      return;
-    }
-    former.unit = layout == Layout.SAME_NAMES ? UNIT : "confluent-kafka.service";
-    former.data = "/opt/former/data";
-    former.uid = 1005;
-    wanted = former.data;
-    machine.put(UNITS + former.unit, "[Service]\nRestart=always\nExecStop=/opt/former/stop\n");
-    machine.put(UNITS + former.unit + ".d/override.conf", "[Service]\nUser=former\n");
-    machine.node().link(UNITS + "multi-user.target.wants/" + former.unit, "../" + former.unit);
-    former.install();
-    machine.run(Duration.ofSeconds(9), List.of("chown", "-R", "1005:1005", "--", former.data));
-    if (layout == Layout.SAME_NAMES) {
-      machine.node().link("/etc/kafka", "../opt/former");
-    } else {
-      machine.put("/var/log/kafka/server.log", "former lines\n");
-      machine.node().makeDirectory("/etc/kafka", 1005, 1005, 0750);
-      machine.node().link(PROPERTIES, "../../opt/former/server.properties");
-      machine.put("/etc/kafka/log4j.properties", "password=1\n");
-      machine.put("/etc/kafka/jaas.conf", "password=2\n");
-    }
-  }
-
-  private Takeover takeover() {
-    return new Takeover(
-        new TakeoverTarget(UNIT, TakeoverTarget.Role.BROKER, List.of(wanted)),
-        "kafka",
-        List.of("/etc/kafka", "/var/log/kafka"),
-        List.of(PROPERTIES, "/etc/kafka/log4j.properties", UNITS + UNIT),
-        "/var/log/kafka/server.log");
-  }
-
-  /** Returns the resources of the member's turn. */
-  private List<Resource> turn() {
-    return List.of(
-        takeover(),
-        new Directory("/etc/kafka", "root", "root", "0755", false),
-        new Directory(wanted, "kafka", "kafka", "0750", true),
-        new File(PROPERTIES, OURS, "root", "kafka", "0640", false),
-        new File("/etc/kafka/log4j.properties", OURS, "root", "kafka", "0640", false),
-        new Unit(UNIT, OURS),
-        new Service(UNIT, List.of(), "/var/lib/groundwork/started/" + UNIT, ""),
-        new Takeover.Confirmed(UNIT));
-  }
-
-  private void apply(List<Resource> resources) throws IOException {
-    assertThat(applyUntilKilled(resources, Integer.MAX_VALUE)).isTrue();
-  }
-
-  /** The end of the agent's process. */
-  private static final class Killed extends Error {
-    private static final long serialVersionUID = 1L;
-  }
-
-  /** Applies resources, and returns whether that took no more than this many changes. */
-  private boolean applyUntilKilled(List<Resource> resources, int changes) throws IOException {
-    Set<String> writing =
-        Set.of("write", "makeDirectory", "chown", "chmod", "link", "delete", "rename", "run");
-    int[] left = {changes};
-    Node real = machine.node();
-    Node node =
-        (Node)
-            Proxy.newProxyInstance(
-                Node.class.getClassLoader(),
-                new Class<?>[] {Node.class},
-                (proxy, method, arguments) -> {
-                  if (writing.contains(method.getName()) && left[0]-- <= 0) {
-                    throw new Killed();
-                  }
-                  if (method.getName().equals("rename")
-                      && arguments[0].toString().startsWith("/tmp/")
-                          != arguments[1].toString().startsWith("/tmp/")) {
-                    return false;
-                  }
-                  try {
-                    return method.invoke(real, arguments);
-                  } catch (InvocationTargetException e) {
-                    throw e.getCause();
-                  }
-                });
-    try {
-      for (Resource resource : resources) {
-        Drift drift = resource.observe(node);
-        if (!drift.isEmpty()) {
-          resource.apply(node, drift);
-          assertThat(resource.observe(node)).as(resource.id()).isEqualTo(Drift.NONE);
-        }
-      }
-      return true;
-    } catch (Killed e) {
-      return false;
-    }
-  }
-
-  /** Returns what lasts through a reboot, without Groundwork's records. */
-  private Map<String, String> files() throws IOException {
-    Map<String, String> files = new TreeMap<>();
-    try (Stream<Path> paths = Files.walk(machine.root)) {
-      for (Path path : paths.toList()) {
-        String name = "/" + machine.root.relativize(path);
-        if (!name.matches("/(proc|run|var/lib/groundwork)/.*|/etc/kafka(\\.kept-by-reset)?")
-            || Files.isSymbolicLink(path)) {
-          String content =
-              Files.isSymbolicLink(path)
-                  ? "-> " + Files.readSymbolicLink(path)
-                  : Files.isRegularFile(path) ? Files.readString(path) : "";
-          files.put(
-              name,
-              new TreeMap<>(
-                      Files.readAttributes(path, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS))
-                  + content);
-        }
-      }
-    }
-    return files;
-  }
-
-  private void assertTakenOver() throws IOException {
-    assertThat(former.pid).as("the former process").isZero();
-    assertThat(former.stopScripts).as("runs of the stop script").isZero();
-    assertThat(machine.at(wanted + "/orders-0/0.log")).hasContent("messages");
-    assertThat(machine.node().stat(wanted + "/orders-0/0.log").uid()).isEqualTo(KAFKA);
-    assertThat(machine.at(FakeFormerBroker.CONFIGURATION)).hasContent("log.dirs=" + former.data);
-    assertThat(machine.at("/run/systemd/system/" + UNIT + ".d")).doesNotExist();
-    assertThat(machine.at(UNITS + UNIT + ".d")).doesNotExist();
-  }
-
-  private void assertHandedBack(Map<String, String> original) throws IOException {
-    assertThat(files()).isEqualTo(original);
-    assertThat(former.pid).as("the former process").isNotZero();
-    assertThat(former.stopScripts).as("runs of the stop script").isZero();
-    assertThat(machine.at(TakeoverRecord.path(UNIT))).doesNotExist();
-  }
-
+class TakeoverTest extends TakeoverFixture {
   @ParameterizedTest
   @EnumSource(Layout.class)
   void aTakeoverThatIsKilledAnywhereIsCompletedByTheNextRun(Layout layout) throws IOException {
@@ -256,31 +66,12 @@ class TakeoverTest {
     }
   }
 
-  private List<String> plan() {
-    DriftDetector detector = new DriftDetector(machine.view());
-    PlannedFiles planned = new PlannedFiles();
-    List<String> lines = new ArrayList<>();
-    for (Resource resource : turn()) {
-      Outcome outcome = detector.observe(resource, planned);
-      if (outcome.error() != null) {
-        return List.of(outcome.error());
-      }
-      if (resource instanceof Takeover || resource instanceof Service) {
-        outcome
-            .drift()
-            .differences()
-            .forEach(each -> lines.add(each.what() + ": " + each.seen() + " -> " + each.wanted()));
-      }
-    }
-    return lines;
-  }
-
   @Test
   void thePlanNamesTheStartersTheMoveAndTheNewOwner() throws IOException {
     install(Layout.SCRIPTS);
     assertThat(plan())
         .containsExactly(
-            "process: process 4000 of user root -> stopped",
+            "process: the former process of user root -> stopped",
             "starter: rc.local (/etc/rc.local:3) -> disabled",
             "starter: cron (/etc/cron.d/kafka:2) -> disabled",
             "place: the data in /tmp/kafka-logs -> moved to /var/lib/kafka",
@@ -297,17 +88,6 @@ class TakeoverTest {
             "name: /etc/kafka -> renamed to /etc/kafka.before-takeover",
             "name: " + UNITS + UNIT + " -> renamed to " + UNITS + UNIT + ".before-takeover",
             "name: " + UNITS + UNIT + ".d -> renamed to " + UNITS + UNIT + ".d.before-takeover");
-  }
-
-  @Test
-  void filesThatOnlyTheirDirectoryHasProtectedAreClosedOrNamed() throws IOException {
-    install(Layout.OTHER_UNIT);
-    assertThat(plan())
-        .anyMatch(
-            line -> line.startsWith("mode: jaas.conf in /etc/kafka -> readable by all users"));
-    apply(turn());
-    assertThat(machine.node().stat("/etc/kafka/log4j.properties.before-takeover").mode())
-        .isEqualTo(0640);
   }
 
   @Test
@@ -407,6 +187,26 @@ class TakeoverTest {
   }
 
   @Test
+  void theHandBackSaysIfNothingWillStartTheProcessAtBoot() throws IOException {
+    install(Layout.SCRIPTS);
+    apply(turn());
+    assertThat(HAND_BACK.observe(machine.view()).has(HandBack.BOOT)).isFalse();
+
+    install(Layout.SCRIPTS);
+    former.starters.clear();
+    apply(turn());
+    assertThat(HAND_BACK.observe(machine.view()).has(HandBack.BOOT)).isTrue();
+  }
+
+  @Test
+  void thePlanNamesTheSettingsOfTheFormerUnitThatOursLacks() throws IOException {
+    install(Layout.SAME_NAMES);
+    former.unitSettings = List.of("PrivateTmp");
+    assertThat(plan())
+        .anyMatch(line -> line.contains("PrivateTmp of the unit kafka.service -> left out"));
+  }
+
+  @Test
   void dataAreNotMovedOverOtherData() throws IOException {
     install(Layout.SCRIPTS);
     machine.put(wanted + "/other", "");
@@ -436,6 +236,7 @@ class TakeoverTest {
     machine.put(logs + "/gc.log.0", "");
     machine.put(logs + "/myid", "1");
     machine.node().chown(logs, 1005, 1005);
+    machine.node().chown(logs + "/gc.log.0", 1005, 1005);
     apply(turn());
     FormerData data =
         FormerData.of(machine.node(), List.of(new DataPlace("dataDir", logs, logs)), 1005);
@@ -449,7 +250,8 @@ class TakeoverTest {
             own.start(),
             FormerStarters.NONE,
             data,
-            FormerNames.NONE)
+            FormerNames.NONE,
+            ClosedEntries.NONE)
         .save(machine.node());
     machine.node().chmod(logs, 0750);
 
@@ -483,16 +285,66 @@ class TakeoverTest {
   }
 
   @Test
-  void theFirstFormatOfTheRecordIsStillWrittenAndRead() throws IOException {
-    String sample = Files.readString(Path.of("src/test/resources/taken-over-1/kafka.service"));
+  void anInitScriptWithoutAHeaderDoesNotKeepTheUnitFromBeingEnabled() throws IOException {
+    install(Layout.SCRIPTS);
+    machine.put("/etc/init.d/kafka", "#!/bin/sh\n/opt/former/start\n");
+    apply(turn());
+    assertThat(machine.systemd.unit(UNIT).enabled).isTrue();
+    apply(List.of(new Service.ServiceDisabled(UNIT)));
+    assertThat(machine.systemd.unit(UNIT).enabled).isFalse();
+  }
+
+  @Test
+  void aProcessThatAnUnknownManagerRestartsGetsNoCopyBesideIt() throws IOException {
+    install(Layout.SCRIPTS);
+    apply(turn().subList(0, 7));
+    former.isSupervised = true;
+    former.start();
+    apply(List.of(HAND_BACK));
+    assertThat(former.pid).isEqualTo(4002);
+    assertThat(machine.commands).noneMatch(command -> command.contains("groundwork-former-"));
+  }
+
+  @Test
+  void aParentThatHasAppearedSinceThePlanEndsTheTakeoverBeforeAnyChange() throws IOException {
+    install(Layout.SCRIPTS);
+    former.starters.add(new FormerStarter.Parent("runit", 20, "it is not Supervisor"));
+    Map<String, String> before = machine.state();
+    assertThatThrownBy(() -> apply(turn())).hasMessageContaining("runit (process 20) would start");
+    assertThat(machine.state()).isEqualTo(before);
+  }
+
+  @Test
+  void aRecordOfTheFirstFormatGivesBackAllThatItsTakeoverHadTaken() throws IOException {
     install(Layout.SAME_NAMES);
+    machine.put(wanted + "/notes/todo", "");
+    machine.run(Duration.ofSeconds(9), List.of("chown", "-R", "1005:1005", "--", wanted));
+    machine.put(wanted + "/backup.tgz", "added by root after the take-over");
     Map<String, String> original = files();
     apply(turn());
-    assertThat(machine.at(TakeoverRecord.path(UNIT))).hasContent(sample);
-    machine.put(TakeoverRecord.path(UNIT), sample.replace("format=1", "format=2"));
-    assertThatThrownBy(() -> apply(List.of(HAND_BACK))).hasMessageContaining("has format 2");
-    machine.put(TakeoverRecord.path(UNIT), sample);
+    machine.run(Duration.ofSeconds(9), List.of("chown", "-R", "990:990", "--", wanted + "/notes"));
+    machine.put(TakeoverRecord.path(UNIT), sample(1));
+
+    assertThat(applyUntilKilled(List.of(HAND_BACK), 3)).isFalse();
+    apply(List.of(HAND_BACK));
+
+    assertHandedBack(original);
+  }
+
+  @Test
+  void theSecondFormatOfTheRecordIsWrittenAndRead() throws IOException {
+    install(Layout.SUPERVISOR);
+    Map<String, String> original = files();
+    apply(turn());
+    assertThat(machine.at(TakeoverRecord.path(UNIT))).hasContent(sample(2));
+    machine.put(TakeoverRecord.path(UNIT), sample(2).replace("format=2", "format=3"));
+    assertThatThrownBy(() -> apply(List.of(HAND_BACK))).hasMessageContaining("has format 3");
+    machine.put(TakeoverRecord.path(UNIT), sample(2));
     apply(List.of(HAND_BACK));
     assertHandedBack(original);
+  }
+
+  private static String sample(int format) throws IOException {
+    return Files.readString(Path.of("src/test/resources/taken-over-" + format, UNIT));
   }
 }

@@ -187,16 +187,32 @@ final class TempMachine implements CommandRunner {
     };
   }
 
+  /** Debian's systemctl passes enable and disable on to an init script of the same name. */
+  private boolean failsAtInitScript(List<String> argv) throws IOException {
+    if (!argv.get(0).equals("systemctl") || !argv.get(1).matches("enable|disable")) {
+      return false;
+    }
+    Path script = at("/etc/init.d/" + argv.get(argv.size() - 1).replace(".service", ""));
+    return Files.exists(script) && !Files.readString(script).contains("Default-Start");
+  }
+
   @Override
   public CommandResult run(Duration limit, List<String> argv) throws IOException {
     if (!isQuery(argv)) {
       commands.add(String.join(" ", argv).replace(root.toString(), ""));
+    }
+    if (argv.contains("SYSTEMCTL_SKIP_SYSV=1")) {
+      return systemd.run(argv.subList(2, argv.size()));
+    }
+    if (failsAtInitScript(argv)) {
+      return new CommandResult(1, "update-rc.d: error: Default-Start contains no runlevels");
     }
     return switch (argv.get(0)) {
       case "systemctl" ->
           argv.get(1).equals("start") && former.starts(argv.get(argv.size() - 1))
               ? new CommandResult(0, "")
               : systemd.run(argv);
+      case "supervisorctl" -> former.supervisor.run(argv);
       case "sh" -> {
         if (argv.get(1).equals("-n")) {
           yield new SystemCommands().run(limit, List.of("sh", "-n", root + argv.get(2)));

@@ -150,7 +150,8 @@ final class Diagnostics {
     if (reportedTargets.add(key(host, diagnosisRequest))) {
       report(host, diagnosisRequest, symptoms);
     }
-    return cause(host, diagnosisRequest, error, symptoms)
+    String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
+    return cause(host, diagnosisRequest, seen, symptoms)
         .map(
             c ->
                 new Reason(

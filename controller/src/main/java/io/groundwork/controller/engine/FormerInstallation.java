@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.User;
 import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import java.util.ArrayList;
@@ -113,7 +114,9 @@ record FormerInstallation(List<AdoptedMember> members) {
       deletions.add(new ClusterFilesDeleted(path, Content.LOGS));
     }
     if (member.target().directories().contains(path)) {
-      deletions.add(new ClusterFilesDeleted(path, Content.DATA));
+      boolean isZooKeeper = member.target().role() == TakeoverTarget.Role.ZOOKEEPER;
+      deletions.add(
+          new ClusterFilesDeleted(path, isZooKeeper ? Content.ZOOKEEPER_DATA : Content.DATA));
     }
     return deletions;
   }

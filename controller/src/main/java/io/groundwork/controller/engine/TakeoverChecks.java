@@ -191,6 +191,13 @@ public final class TakeoverChecks {
           "the values in force are unknown, and the way back would start with a file that has never run",
           "Restart that process the way you used to, so that the file is in force. If its values have changed, run adopt again.");
     }
+    FormerStarter.Parent parent = process.starter(FormerStarter.Parent.class);
+    if (parent != null) {
+      check.error(
+          parent.description() + " would start " + slot.component() + " again when it stops",
+          parent.obstacle(),
+          process.stepsToLeave(parent));
+    }
     for (FormerStarter starter : process.starters()) {
       if (starter instanceof FormerStarter.Manager manager) {
         check.warning(
@@ -244,6 +251,8 @@ public final class TakeoverChecks {
 
   private static void refuseReturn(HostCheck check, Slot slot, FormerProcess process) {
     String user = process.invocation().user();
+    FormerStarter.SupervisorProgram program =
+        process.starter(FormerStarter.SupervisorProgram.class);
     check.error(
         "the former "
             + slot.component()
@@ -255,8 +264,8 @@ public final class TakeoverChecks {
             + FormerMember.startedBy(process),
         slot.target().unit()
             + " has taken its place, and the two compete for the ports and the data",
-        "Keep that from starting it, and stop it: kill "
-            + process.pid()
+        "Keep that from starting it, and stop it: "
+            + (program == null ? "kill " + process.pid() : "supervisorctl stop " + program.id())
             + ". If it has left files of "
             + user
             + " in "

@@ -95,6 +95,7 @@ public final class FormerProcessBuilder {
             "on-abnormal",
             true,
             List.of(dependents),
+            List.of(),
             List.of()));
   }
 

@@ -2,16 +2,20 @@ package io.groundwork.controller.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Takeover;
+import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.command.InstallCommand;
+import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,7 +120,38 @@ class MemberTakeoverTest {
   }
 
   @Test
-  void soItIsIfAResourceFails() {
+  void aFormerProcessThatRunsAgainIsWhyOursFailsWhateverItsLogSays() {
+    TakeoverTarget target =
+        new TakeoverTarget("server.service", TakeoverTarget.Role.BROKER, List.of());
+    FormerMember member =
+        new FormerMember(
+            target,
+            FormerMember.Stage.BEGUN,
+            "3.9.2",
+            Map.of(),
+            List.of(),
+            FormerProcessBuilder.kafka("3.9.2", "").pid(935).build());
+    scenario.components.get("server").takeovers.add(target);
+    FakeSession node = scenario.nodes.get("a");
+    node.afterApplying.put("file /etc/server", each -> each.facts.former(member));
+    node.stuck.add("service server.service");
+    String log = "java.nio.file.AccessDeniedException: /data/.lock";
+    node.symptoms.put(
+        "server.service", new Symptoms(false, "server.service failed", log, List.of()));
+
+    scenario.run(new InstallCommand());
+
+    assertThat(scenario.events(Event.ResourceDone.class))
+        .filteredOn(done -> done.reason() != null)
+        .singleElement()
+        .satisfies(done -> assertThat(done.reason().cause()).isEqualTo("former-process"));
+    assertThat(notes())
+        .contains(
+            "a the former process runs again, as process 935, started by a login or a script");
+  }
+
+  @Test
+  void theFormerProcessIsStartedAgainIfAResourceFails() {
     scenario.nodes.get("a").stuck.add("file /etc/server");
     scenario.run(new InstallCommand());
     assertThat(scenario.exit()).isEqualTo(3);

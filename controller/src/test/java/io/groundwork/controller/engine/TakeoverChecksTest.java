@@ -126,6 +126,14 @@ class TakeoverChecksTest {
   }
 
   @Test
+  void aParentThatCannotBeControlledIsRefused() {
+    onNode2(broker().startedBy(new FormerStarter.Parent("runit", 20, "it is not Supervisor")));
+    assertThat(problems())
+        .containsExactly(
+            "E node2 takeover: runit (process 20) would start kafka again when it stops");
+  }
+
+  @Test
   void oneUnitForBothServicesIsRefused() {
     onNode2(broker().inUnit(MEMBER));
     assertThat(problems())

@@ -90,6 +90,15 @@ record Dangers(Review review) {
   }
 
   private void checkManagers(FoundMember member) {
+    FormerStarter.Parent parent = member.process().starter(FormerStarter.Parent.class);
+    if (parent != null) {
+      review.warn(
+          member.host(),
+          "starter",
+          parent.description() + " restarts " + member.product() + ", so install will refuse",
+          parent.obstacle(),
+          member.process().stepsToLeave(parent));
+    }
     for (FormerStarter starter : member.process().starters()) {
       if (starter instanceof FormerStarter.Manager manager) {
         review.warn(
