@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import java.util.function.BiPredicate;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
@@ -29,6 +30,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * Groundwork's, also after a run was killed: its rates end in {@link #RATE_ENDING}, and its entries
  * in the lists of topics are marked ({@link ThrottledReplicas}). A broker that has a rate of its
  * own keeps it, and that rate then applies to the moves.
+ *
+ * <p>Kafka before 2.5.1 hides the values of rates. Such a rate is Groundwork's if its entries are in
+ * the lists, unless these record that the broker had that rate before.
  *
  * <p>Rates are set before the lists and removed after them. So topics need to be searched only if a
  * broker has a rate.
@@ -63,43 +67,83 @@ final class OwnThrottles {
     this.deadline = deadline;
   }
 
-  /** Checks whether a setting of a broker is a rate that this class has set. */
+  /** Checks whether a setting of a broker is a rate whose value shows that this class has set it. */
   static boolean isOwnRate(ConfigEntry entry) {
     return RATES.contains(entry.name())
         && entry.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
         && String.valueOf(entry.value()).endsWith(Integer.toString(RATE_ENDING));
   }
 
+  private static boolean isOwnRate(int broker, ConfigEntry rate, List<String> hiddenOfOthers) {
+    return rate.value() == null
+        ? rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
+            && !hiddenOfOthers.contains(entry(broker, rate))
+        : isOwnRate(rate);
+  }
+
+  private static String entry(int broker, ConfigEntry rate) {
+    return ThrottledReplicas.rateOfOthers(RATES.indexOf(rate.name()), broker);
+  }
+
+  /** Returns the entries for the hidden rates that others have set. */
+  private static List<String> hiddenOfOthers(
+      Map<Integer, List<ConfigEntry>> rates, Collection<TopicThrottle> topics) {
+    List<String> hidden = new ArrayList<>();
+    rates.forEach(
+        (id, all) ->
+            all.stream().filter(e -> e.value() == null).forEach(e -> hidden.add(entry(id, e))));
+    Set<String> recorded = new HashSet<>();
+    for (TopicThrottle topic : topics) {
+      recorded.addAll(topic.sources().own());
+      recorded.addAll(topic.targets().own());
+    }
+    if (!recorded.isEmpty()) {
+      hidden.retainAll(recorded);
+    }
+    return hidden;
+  }
+
   Answer read() throws UnansweredException, InterruptedException {
     Map<Integer, List<ConfigEntry>> rates = rates();
+    Map<String, TopicThrottle> topics = topics(rates, Set.of());
+    List<String> hidden = hiddenOfOthers(rates, topics.values());
     return new Answer.Throttled(
-        rates.entrySet().stream()
-            .filter(broker -> broker.getValue().stream().anyMatch(OwnThrottles::isOwnRate))
-            .map(Map.Entry::getKey)
-            .toList(),
-        List.copyOf(topics(rates, Set.of()).keySet()));
+        brokers(rates, (id, rate) -> isOwnRate(id, rate, hidden)), List.copyOf(topics.keySet()));
+  }
+
+  private static List<Integer> brokers(
+      Map<Integer, List<ConfigEntry>> rates, BiPredicate<Integer, ConfigEntry> with) {
+    return rates.entrySet().stream()
+        .filter(each -> each.getValue().stream().anyMatch(rate -> with.test(each.getKey(), rate)))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   Answer set(SetOwnThrottles query) throws UnansweredException, InterruptedException {
     Map<String, List<PartitionMove>> moves =
         query.moves().stream().collect(Collectors.groupingBy(PartitionMove::topic));
     Map<Integer, List<ConfigEntry>> rates = rates();
+    Map<String, TopicThrottle> topics = topics(rates, moves.keySet());
+    List<String> hidden = hiddenOfOthers(rates, topics.values());
     Map<ConfigResource, Collection<AlterConfigOp>> lists = new HashMap<>();
-    topics(rates, moves.keySet())
-        .forEach(
-            (name, topic) ->
-                lists.put(
-                    new ConfigResource(ConfigResource.Type.TOPIC, name),
-                    changes(topic, moves.getOrDefault(name, List.of()), query.keepsWritable())));
-    int changed = alter(rateChanges(rates, query, OpType.SET));
+    topics.forEach(
+        (name, topic) ->
+            lists.put(
+                new ConfigResource(ConfigResource.Type.TOPIC, name),
+                changes(topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
+    int changed = alter(rateChanges(rates, hidden, query, OpType.SET));
     changed += alter(lists);
-    changed += alter(rateChanges(rates, query, OpType.DELETE));
-    return new Answer.Text("configurations changed: " + changed);
+    changed += alter(rateChanges(rates, hidden, query, OpType.DELETE));
+    List<Integer> others = brokers(rates, (id, rate) -> !isOwnRate(id, rate, hidden));
+    return new Answer.Text(
+        "configurations changed: "
+            + changed
+            + (others.isEmpty() ? "" : "; the brokers " + others + " keep the rates that they had"));
   }
 
   /** Returns either the rates to set, or those to remove. */
   private static Map<ConfigResource, Collection<AlterConfigOp>> rateChanges(
-      Map<Integer, List<ConfigEntry>> rates, SetOwnThrottles query, OpType type) {
+      Map<Integer, List<ConfigEntry>> rates, List<String> hidden, SetOwnThrottles query, OpType type) {
     Set<Integer> copying = new HashSet<>();
     for (PartitionMove move : query.moves()) {
       copying.addAll(move.from());
@@ -114,7 +158,7 @@ final class OwnThrottles {
             boolean isWanted =
                 (name.equals(DIRECTORY_RATE) ? query.movingWithin() : copying).contains(id);
             List<ConfigEntry> set = present.stream().filter(e -> e.name().equals(name)).toList();
-            boolean isOurs = set.stream().allMatch(OwnThrottles::isOwnRate);
+            boolean isOurs = set.stream().allMatch(each -> isOwnRate(id, each, hidden));
             if (isOurs && (type == OpType.SET ? isWanted : !isWanted && !set.isEmpty())) {
               operations.add(operation(name, isWanted ? rate : ""));
             }
@@ -132,7 +176,7 @@ final class OwnThrottles {
    * messages until its second replica has caught up.
    */
   private static List<AlterConfigOp> changes(
-      TopicThrottle topic, List<PartitionMove> moves, boolean keepsWritable) {
+      TopicThrottle topic, List<PartitionMove> moves, boolean keepsWritable, List<String> hidden) {
     List<AlterConfigOp> operations = new ArrayList<>();
     OptionalInt fewest =
         moves.stream()
@@ -156,8 +200,8 @@ final class OwnThrottles {
               former.orElse(topic.hasOwnMinimum() ? topic.minimum() : ThrottledReplicas.INHERITED));
     }
     ThrottledReplicas sources =
-        topic.sources().with(KafkaThrottles.sources(moves), OptionalInt.empty());
-    ThrottledReplicas targets = topic.targets().with(KafkaThrottles.targets(moves), former);
+        topic.sources().with(KafkaThrottles.sources(moves), hidden, OptionalInt.empty());
+    ThrottledReplicas targets = topic.targets().with(KafkaThrottles.targets(moves), hidden, former);
     if (!sources.equals(topic.sources())) {
       operations.add(operation(KafkaThrottles.FROM, sources.text()));
     }

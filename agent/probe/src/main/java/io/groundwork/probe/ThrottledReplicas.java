@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * exactly these, without a record anywhere else.
  *
  * @param others entries as PARTITION:BROKER, or a star for all replicas
- * @param own entries as PARTITION:BROKER
+ * @param own entries as PARTITION:BROKER, and those of {@link #rateOfOthers}
  * @param formerMinimum the topic's own min.insync.replicas before it was lowered, {@link
  *     #INHERITED} if it had none; empty if it was not lowered
  */
@@ -43,8 +43,21 @@ record ThrottledReplicas(List<String> others, List<String> own, OptionalInt form
     return others.contains("*");
   }
 
-  /** Returns the list with other entries of Groundwork. */
-  ThrottledReplicas with(List<String> entries, OptionalInt minimum) {
+  /**
+   * Returns the entry which records that others have set a rate of a broker.
+   *
+   * @param kind 0 for the leader's rate, 1 for the follower's, 2 for that between directories
+   */
+  static String rateOfOthers(int kind, int broker) {
+    return (Integer.MAX_VALUE - 2 - kind) + ":" + broker;
+  }
+
+  /** Returns the list with other entries of Groundwork. Without replicas, it records nothing. */
+  ThrottledReplicas with(List<String> replicas, List<String> ratesOfOthers, OptionalInt minimum) {
+    List<String> entries =
+        replicas.isEmpty()
+            ? replicas
+            : Stream.concat(ratesOfOthers.stream(), replicas.stream()).toList();
     return isAll() ? this : new ThrottledReplicas(others, entries, minimum);
   }
 

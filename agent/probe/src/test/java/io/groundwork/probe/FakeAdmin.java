@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ final class FakeAdmin {
   }
 
   /** Sets a value of a topic, a broker, or with an empty name of all brokers. */
-  void set(ConfigResource.Type type, String of, ConfigSource source, String name, String value) {
+  void set(ConfigResource.Type type, String of, ConfigSource source, String name, @Nullable String value) {
     settings
         .computeIfAbsent(new ConfigResource(type, of), resource -> new ArrayList<>())
         .add(

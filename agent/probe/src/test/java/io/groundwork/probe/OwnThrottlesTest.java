@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -19,6 +20,9 @@ class OwnThrottlesTest {
   private static final PartitionMove SECOND_REPLICA =
       new PartitionMove("t", 0, List.of(0), List.of(0, 1));
 
+  /** A frozen sample: clusters store this, so later releases must read it in the same way. */
+  private static final String WITH_RATE_OF_OTHERS = "2147483647:2147483647,2147483644:1,0:1";
+
   private final FakeAdmin kafka = new FakeAdmin();
   private final OwnThrottles throttles = new OwnThrottles(kafka.admin(), new QueryDeadline(10_000));
 
@@ -34,7 +38,7 @@ class OwnThrottlesTest {
     return kafka.changes;
   }
 
-  private void broker(int id, String name, String value) {
+  private void broker(int id, String name, @Nullable String value) {
     kafka.set(ConfigResource.Type.BROKER, "" + id, ConfigSource.DYNAMIC_BROKER_CONFIG, name, value);
   }
 
@@ -94,5 +98,36 @@ class OwnThrottlesTest {
     assertThat(throttle(true, SECOND_REPLICA))
         .noneMatch(c -> c.contains(TopicMinimums.SETTING) || c.contains(KafkaThrottles.TO));
     assertThat(throttle(true)).contains("set min.insync.replicas=2");
+  }
+
+  @Test
+  void aHiddenRateIsOursWhileOurEntriesAreInTheLists() throws Exception {
+    broker(1, LEADER_RATE, null);
+    topic(KafkaThrottles.TO, MARK + ",0:1");
+
+    assertThat(throttles.read()).isEqualTo(new Answer.Throttled(List.of(1), List.of("t")));
+    assertThat(throttle(true, SECOND_REPLICA))
+        .filteredOn(("set " + LEADER_RATE + "=50000271")::equals)
+        .hasSize(2);
+    assertThat(throttle(true)).endsWith("set " + LEADER_RATE + "=");
+  }
+
+  @Test
+  void aHiddenRateThatWasThereBeforeIsRecorded() throws Exception {
+    broker(1, FOLLOWER_RATE, null);
+
+    assertThat(throttle(true, SECOND_REPLICA))
+        .containsOnlyOnce("set " + FOLLOWER_RATE + "=50000271")
+        .contains("set " + KafkaThrottles.TO + "=" + WITH_RATE_OF_OTHERS);
+  }
+
+  @Test
+  void aRecordedRateStaysWhenOursAreRemoved() throws Exception {
+    broker(1, LEADER_RATE, null);
+    broker(1, FOLLOWER_RATE, null);
+    topic(KafkaThrottles.TO, WITH_RATE_OF_OTHERS);
+
+    assertThat(throttle(true))
+        .containsExactly("set " + KafkaThrottles.TO + "=", "set " + LEADER_RATE + "=");
   }
 }
