@@ -74,9 +74,7 @@ final class KafkaLayouts {
     layouts.removeIf(each -> each.leader() < 0 && ProbeTopic.isName(each.topic()));
     layouts.sort(
         Comparator.comparing(PartitionLayout::topic).thenComparingInt(PartitionLayout::number));
-    List<String> throttled =
-        some.isEmpty() ? KafkaThrottles.throttled(admin, ids, topics, deadline) : List.of();
-    return new Answer.Layout(List.copyOf(ids), layouts, throttled);
+    return new Answer.Layout(List.copyOf(ids), layouts);
   }
 
   /** Returns the ids of the running brokers in order. */

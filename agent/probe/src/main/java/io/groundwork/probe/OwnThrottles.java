@@ -1,6 +1,5 @@
 package io.groundwork.probe;
 
-import java.util.function.BiPredicate;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
@@ -15,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -26,26 +26,36 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Sets and removes throttles without touching those of others. The cluster itself shows which are
- * Groundwork's, also after a run was killed: its rates end in {@link #RATE_ENDING}, and its entries
- * in the lists of topics are marked ({@link ThrottledReplicas}). A broker that has a rate of its
- * own keeps it, and that rate then applies to the moves.
+ * Throttles moves, with a rate on each broker and a list of replicas on each topic. Only added
+ * replicas and their sources are listed, so the replication of all others is never slowed down.
  *
- * <p>Kafka before 2.5.1 hides the values of rates. Such a rate is Groundwork's if its entries are in
- * the lists, unless these record that the broker had that rate before.
+ * <p>The throttles of others stay. The cluster itself shows which are Groundwork's, also after a
+ * run was killed: its rates end in {@link #RATE_ENDING}, and its entries in the lists of topics are
+ * marked ({@link ThrottledReplicas}). A broker that has a rate of its own keeps it, and that rate
+ * then applies to the moves.
+ *
+ * <p>Kafka before 2.5.1 hides the values of rates. Such a rate is Groundwork's if its entries are
+ * in the lists, unless these record that the broker had that rate before.
  *
  * <p>Rates are set before the lists and removed after them. So topics need to be searched only if a
  * broker has a rate.
  */
 final class OwnThrottles {
+  /** The rates at which a broker sends and receives throttled replicas. */
+  static final List<String> REPLICATION_RATES =
+      List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
+
+  static final String FROM = "leader.replication.throttled.replicas";
+  static final String TO = "follower.replication.throttled.replicas";
+
   /** The rate at which a broker copies between its log directories. */
-  static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
+  private static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
 
   /** The last three digits. People choose round numbers, or multiples of 1024. */
   private static final int RATE_ENDING = 271;
 
   private static final List<String> RATES =
-      List.of(KafkaThrottles.RATES.get(0), KafkaThrottles.RATES.get(1), DIRECTORY_RATE);
+      List.of(REPLICATION_RATES.get(0), REPLICATION_RATES.get(1), DIRECTORY_RATE);
 
   /** Topics for each request, because the answer contains all settings of each topic. */
   private static final int BATCH = 500;
@@ -67,18 +77,11 @@ final class OwnThrottles {
     this.deadline = deadline;
   }
 
-  /** Checks whether a setting of a broker is a rate whose value shows that this class has set it. */
-  static boolean isOwnRate(ConfigEntry entry) {
-    return RATES.contains(entry.name())
-        && entry.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
-        && String.valueOf(entry.value()).endsWith(Integer.toString(RATE_ENDING));
-  }
-
   private static boolean isOwnRate(int broker, ConfigEntry rate, List<String> hiddenOfOthers) {
-    return rate.value() == null
-        ? rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
-            && !hiddenOfOthers.contains(entry(broker, rate))
-        : isOwnRate(rate);
+    return rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
+        && (rate.value() == null
+            ? !hiddenOfOthers.contains(entry(broker, rate))
+            : rate.value().endsWith(Integer.toString(RATE_ENDING)));
   }
 
   private static String entry(int broker, ConfigEntry rate) {
@@ -130,7 +133,8 @@ final class OwnThrottles {
         (name, topic) ->
             lists.put(
                 new ConfigResource(ConfigResource.Type.TOPIC, name),
-                changes(topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
+                changes(
+                    topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
     int changed = alter(rateChanges(rates, hidden, query, OpType.SET));
     changed += alter(lists);
     changed += alter(rateChanges(rates, hidden, query, OpType.DELETE));
@@ -138,12 +142,17 @@ final class OwnThrottles {
     return new Answer.Text(
         "configurations changed: "
             + changed
-            + (others.isEmpty() ? "" : "; the brokers " + others + " keep the rates that they had"));
+            + (others.isEmpty()
+                ? ""
+                : "; the brokers " + others + " keep the rates that they had"));
   }
 
   /** Returns either the rates to set, or those to remove. */
   private static Map<ConfigResource, Collection<AlterConfigOp>> rateChanges(
-      Map<Integer, List<ConfigEntry>> rates, List<String> hidden, SetOwnThrottles query, OpType type) {
+      Map<Integer, List<ConfigEntry>> rates,
+      List<String> hidden,
+      SetOwnThrottles query,
+      OpType type) {
     Set<Integer> copying = new HashSet<>();
     for (PartitionMove move : query.moves()) {
       copying.addAll(move.from());
@@ -199,16 +208,33 @@ final class OwnThrottles {
           OptionalInt.of(
               former.orElse(topic.hasOwnMinimum() ? topic.minimum() : ThrottledReplicas.INHERITED));
     }
-    ThrottledReplicas sources =
-        topic.sources().with(KafkaThrottles.sources(moves), hidden, OptionalInt.empty());
-    ThrottledReplicas targets = topic.targets().with(KafkaThrottles.targets(moves), hidden, former);
+    ThrottledReplicas sources = topic.sources().with(sources(moves), hidden, OptionalInt.empty());
+    ThrottledReplicas targets = topic.targets().with(targets(moves), hidden, former);
     if (!sources.equals(topic.sources())) {
-      operations.add(operation(KafkaThrottles.FROM, sources.text()));
+      operations.add(operation(FROM, sources.text()));
     }
     if (!targets.equals(topic.targets())) {
-      operations.add(operation(KafkaThrottles.TO, targets.text()));
+      operations.add(operation(TO, targets.text()));
     }
     return operations;
+  }
+
+  /** Returns the replicas that the moves of a topic copy from, as PARTITION:BROKER. */
+  private static List<String> sources(List<PartitionMove> moves) {
+    return moves.stream()
+        .flatMap(move -> move.from().stream().map(id -> move.number() + ":" + id))
+        .toList();
+  }
+
+  /** Returns the replicas that they add. */
+  private static List<String> targets(List<PartitionMove> moves) {
+    return moves.stream()
+        .flatMap(
+            move ->
+                move.to().stream()
+                    .filter(id -> !move.from().contains(id))
+                    .map(id -> move.number() + ":" + id))
+        .toList();
   }
 
   /** Returns the operation that sets a value, or removes the setting if the value is empty. */
@@ -268,8 +294,8 @@ final class OwnThrottles {
   private static TopicThrottle throttle(Config topic) {
     ConfigEntry minimum = topic.get(TopicMinimums.SETTING);
     return new TopicThrottle(
-        list(topic, KafkaThrottles.FROM),
-        list(topic, KafkaThrottles.TO),
+        list(topic, FROM),
+        list(topic, TO),
         minimum == null ? 1 : Integer.parseInt(minimum.value().strip()),
         minimum != null && minimum.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG);
   }

@@ -198,9 +198,6 @@ final class QueryDispatcher {
     if (query instanceof KafkaQuery.Reassign) {
       return KafkaMoves.reassign((KafkaQuery.Reassign) query, deadline);
     }
-    if (query instanceof KafkaQuery.Throttle) {
-      return KafkaThrottles.set((KafkaQuery.Throttle) query, deadline);
-    }
     if (query instanceof KafkaQuery.ElectLeaders) {
       return KafkaMoves.elect((KafkaQuery.ElectLeaders) query, deadline);
     }

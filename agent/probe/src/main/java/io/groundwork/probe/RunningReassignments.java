@@ -52,7 +52,8 @@ final class RunningReassignments {
         .values()
         .stream()
         .flatMap(config -> config.entries().stream())
-        .filter(entry -> KafkaThrottles.RATES.contains(entry.name()) && entry.value() != null)
+        .filter(
+            entry -> OwnThrottles.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
         .mapToLong(entry -> Long.parseLong(entry.value().strip()))
         .filter(rate -> rate != Long.MAX_VALUE)
         .min();

@@ -1,6 +1,5 @@
 package io.groundwork.probe;
 
-import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -61,6 +60,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a Kafka cluster, and an admin client that reads and changes it. */
 final class FakeAdmin {
@@ -120,7 +120,12 @@ final class FakeAdmin {
   }
 
   /** Sets a value of a topic, a broker, or with an empty name of all brokers. */
-  void set(ConfigResource.Type type, String of, ConfigSource source, String name, @Nullable String value) {
+  void set(
+      ConfigResource.Type type,
+      String of,
+      ConfigSource source,
+      String name,
+      @Nullable String value) {
     settings
         .computeIfAbsent(new ConfigResource(type, of), resource -> new ArrayList<>())
         .add(

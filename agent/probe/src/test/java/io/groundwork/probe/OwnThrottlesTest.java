@@ -1,6 +1,5 @@
 package io.groundwork.probe;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -9,6 +8,7 @@ import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
 import java.util.List;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,33 +50,33 @@ class OwnThrottlesTest {
   void ratesAndEntriesOfOthersStay() throws Exception {
     broker(0, LEADER_RATE, "1000");
     broker(0, FOLLOWER_RATE, "1000");
-    topic(KafkaThrottles.FROM, "5:2");
+    topic(OwnThrottles.FROM, "5:2");
     assertThat(throttle(true, SECOND_REPLICA))
         .containsExactly(
             "set " + LEADER_RATE + "=50000271",
             "set " + FOLLOWER_RATE + "=50000271",
-            "set " + KafkaThrottles.FROM + "=5:2," + MARK + ",0:0",
-            "set " + KafkaThrottles.TO + "=" + MARK + ",0:1");
+            "set " + OwnThrottles.FROM + "=5:2," + MARK + ",0:0",
+            "set " + OwnThrottles.TO + "=" + MARK + ",0:1");
   }
 
   @Test
   void aLaterRunFindsAndRemovesOnlyItsOwnTheRatesLast() throws Exception {
     broker(0, LEADER_RATE, "1000");
     broker(1, LEADER_RATE, "50000271");
-    topic(KafkaThrottles.FROM, "5:2," + MARK + ",0:0");
-    topic(KafkaThrottles.TO, MARK + ",0:1");
+    topic(OwnThrottles.FROM, "5:2," + MARK + ",0:0");
+    topic(OwnThrottles.TO, MARK + ",0:1");
     assertThat(throttles.read()).isEqualTo(new Answer.Throttled(List.of(1), List.of("t")));
     assertThat(throttle(true))
         .containsExactly(
-            "set " + KafkaThrottles.FROM + "=5:2",
-            "set " + KafkaThrottles.TO + "=",
+            "set " + OwnThrottles.FROM + "=5:2",
+            "set " + OwnThrottles.TO + "=",
             "set " + LEADER_RATE + "=");
   }
 
   @Test
   void aTopicWhoseReplicasAreAllThrottledGetsNoEntries() throws Exception {
-    topic(KafkaThrottles.FROM, "*");
-    topic(KafkaThrottles.TO, "*");
+    topic(OwnThrottles.FROM, "*");
+    topic(OwnThrottles.TO, "*");
     assertThat(throttle(true, SECOND_REPLICA)).noneMatch(change -> change.contains("replicas="));
   }
 
@@ -87,23 +87,23 @@ class OwnThrottlesTest {
     assertThat(throttle(true, SECOND_REPLICA))
         .contains(
             "set min.insync.replicas=1",
-            "set " + KafkaThrottles.TO + "=" + MARK + ",2147483646:2,0:1");
+            "set " + OwnThrottles.TO + "=" + MARK + ",2147483646:2,0:1");
   }
 
   @Test
   void aLoweredMinimumStaysDuringTheMoveAndIsPutBackAfterIt() throws Exception {
     broker(1, LEADER_RATE, "50000271");
     topic(TopicMinimums.SETTING, "1");
-    topic(KafkaThrottles.TO, MARK + ",2147483646:2,0:1");
+    topic(OwnThrottles.TO, MARK + ",2147483646:2,0:1");
     assertThat(throttle(true, SECOND_REPLICA))
-        .noneMatch(c -> c.contains(TopicMinimums.SETTING) || c.contains(KafkaThrottles.TO));
+        .noneMatch(c -> c.contains(TopicMinimums.SETTING) || c.contains(OwnThrottles.TO));
     assertThat(throttle(true)).contains("set min.insync.replicas=2");
   }
 
   @Test
   void aHiddenRateIsOursWhileOurEntriesAreInTheLists() throws Exception {
     broker(1, LEADER_RATE, null);
-    topic(KafkaThrottles.TO, MARK + ",0:1");
+    topic(OwnThrottles.TO, MARK + ",0:1");
 
     assertThat(throttles.read()).isEqualTo(new Answer.Throttled(List.of(1), List.of("t")));
     assertThat(throttle(true, SECOND_REPLICA))
@@ -118,16 +118,16 @@ class OwnThrottlesTest {
 
     assertThat(throttle(true, SECOND_REPLICA))
         .containsOnlyOnce("set " + FOLLOWER_RATE + "=50000271")
-        .contains("set " + KafkaThrottles.TO + "=" + WITH_RATE_OF_OTHERS);
+        .contains("set " + OwnThrottles.TO + "=" + WITH_RATE_OF_OTHERS);
   }
 
   @Test
   void aRecordedRateStaysWhenOursAreRemoved() throws Exception {
     broker(1, LEADER_RATE, null);
     broker(1, FOLLOWER_RATE, null);
-    topic(KafkaThrottles.TO, WITH_RATE_OF_OTHERS);
+    topic(OwnThrottles.TO, WITH_RATE_OF_OTHERS);
 
     assertThat(throttle(true))
-        .containsExactly("set " + KafkaThrottles.TO + "=", "set " + LEADER_RATE + "=");
+        .containsExactly("set " + OwnThrottles.TO + "=", "set " + LEADER_RATE + "=");
   }
 }

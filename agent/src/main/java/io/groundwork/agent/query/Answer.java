@@ -58,10 +58,8 @@ public sealed interface Answer
    * The location of Kafka's partitions.
    *
    * @param brokers ids of the running brokers
-   * @param throttled brokers and topics with a replication throttle: broker/ID, topic/NAME
    */
-  record Layout(List<Integer> brokers, List<PartitionLayout> partitions, List<String> throttled)
-      implements Answer {}
+  record Layout(List<Integer> brokers, List<PartitionLayout> partitions) implements Answer {}
 
   /**
    * The controllers of a Kafka cluster without ZooKeeper.

@@ -185,11 +185,11 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
       implements KafkaQuery, NodeQuery.Trial {}
 
   /**
-   * Reads location and size of partitions, reassignments in progress, and replication throttles.
-   * Answered with {@link Answer.Layout}.
+   * Reads location and size of partitions, and the reassignments in progress. Answered with {@link
+   * Answer.Layout}.
    *
    * @param brokers host:port by broker id
-   * @param topics the topics to read, without throttles; empty for all topics and throttles
+   * @param topics the topics to read; empty for all
    */
   record Layout(Map<String, String> brokers, List<String> topics, int timeoutMillis)
       implements KafkaQuery, NodeQuery.ReadOnly {}
@@ -201,22 +201,6 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
    * @param brokers host:port by broker id
    */
   record Reassign(Map<String, String> brokers, List<PartitionMove> moves, int timeoutMillis)
-      implements KafkaQuery {}
-
-  /**
-   * Throttles the replication of exactly these moves, and removes all other replication throttles.
-   * Without moves, all throttles are removed. Answered with {@link Answer.Text}.
-   *
-   * @param brokers host:port by broker id
-   * @param bytesPerSecond limit for each broker, for sending and for receiving
-   * @param movingWithin ids of the brokers that move replicas between their directories
-   */
-  record Throttle(
-      Map<String, String> brokers,
-      long bytesPerSecond,
-      List<PartitionMove> moves,
-      List<Integer> movingWithin,
-      int timeoutMillis)
       implements KafkaQuery {}
 
   /**

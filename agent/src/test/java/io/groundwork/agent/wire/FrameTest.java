@@ -185,7 +185,7 @@ class FrameTest {
       partitions.add(
           new PartitionLayout(topic, i % 20, i % 50, three, three, List.of(), List.of(), bytes));
     }
-    Answer layout = new Answer.Layout(List.of(1, 2, 3), partitions, List.of());
+    Answer layout = new Answer.Layout(List.of(1, 2, 3), partitions);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new FrameWriter<>(out, Answer.class).sendLong(1, layout);
     assertThat(read(Answer.class, out.toByteArray())).isEqualTo(new Frame.Control<>(1, layout));

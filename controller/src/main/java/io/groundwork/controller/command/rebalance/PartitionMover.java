@@ -47,9 +47,9 @@ final class PartitionMover {
 
   /** What the moves concern. */
   enum Scope {
-    /** All partitions must be in sync before a batch. All throttles are removed after it. */
+    /** All partitions must be in sync before a batch. */
     CLUSTER,
-    /** Only the moving partitions must be healthy. Throttles that others have set stay. */
+    /** Only the moving partitions must be healthy. */
     PARTITIONS
   }
 
@@ -194,10 +194,7 @@ final class PartitionMover {
   }
 
   private void throttle(List<PartitionMove> moves, List<Integer> within) {
-    run(
-        scope == Scope.CLUSTER
-            ? reassignmentGates.throttleStep(bytesPerSecond, moves, within)
-            : replicaSteps.throttleStep(bytesPerSecond, moves, within));
+    run(replicaSteps.throttleStep(bytesPerSecond, moves, within));
   }
 
   /** Removes the throttles. */

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
@@ -27,7 +28,6 @@ public final class PartitionRebalance {
   private final PartitionMover partitionReassignment;
   private final MoveReport moveReport;
   private List<PlannedMove> steps = List.of();
-  private boolean throttled;
 
   public PartitionRebalance(
       RunContext context,
@@ -54,7 +54,7 @@ public final class PartitionRebalance {
   int plan(Set<Integer> brokers) {
     Answer.Layout layout = awaitSettledLayout();
     refuseUnknownBrokers(layout);
-    report(of(layout, brokers), layout);
+    report(of(layout, brokers));
     return steps.size();
   }
 
@@ -80,7 +80,7 @@ public final class PartitionRebalance {
     }
     BytePlan plan =
         BytePlan.of(layout, disks, reassignmentGates.racks(reassignmentGates.hosts().keySet()));
-    report(plan.steps(), plan.lines(bytesPerSecond, reassignmentGates.names()), layout);
+    report(plan.steps(), plan.lines(bytesPerSecond, reassignmentGates.names()));
     return steps.size();
   }
 
@@ -120,10 +120,10 @@ public final class PartitionRebalance {
     refuseUnknownBrokers(layout);
     boolean left = layout.partitions().stream().allMatch(p -> stay.containsAll(p.replicas()));
     if (left) {
-      throttled = !layout.throttled().isEmpty();
+
       moveReport.note("the leaving broker holds no partitions: nothing to move");
     } else {
-      report(of(layout, stay), layout);
+      report(of(layout, stay));
     }
   }
 
@@ -148,14 +148,14 @@ public final class PartitionRebalance {
     return reassignmentGates.racks(brokers).values().stream().distinct().count();
   }
 
-  private void report(ReassignmentPlan plan, Answer.Layout layout) {
+  private void report(ReassignmentPlan plan) {
     reportFewerRacks(plan);
-    report(plan.steps(), plan.lines(bytesPerSecond, reassignmentGates.names()), layout);
+    report(plan.steps(), plan.lines(bytesPerSecond, reassignmentGates.names()));
   }
 
-  private void report(List<PlannedMove> planned, List<String> summary, Answer.Layout layout) {
+  private void report(List<PlannedMove> planned, List<String> summary) {
     steps = planned;
-    throttled = !layout.throttled().isEmpty();
+
     summary.forEach(moveReport::note);
     if (dryRun) {
       steps.forEach(plannedMove -> moveReport.move(plannedMove, Outcome.WOULD_CHANGE));
@@ -171,15 +171,25 @@ public final class PartitionRebalance {
   }
 
   /**
-   * Moves the partitions as planned. Removes all throttles at the end, including those of an
+   * Moves the partitions as planned. Removes Groundwork's throttles at the end, also those of an
    * earlier run.
    */
   public void run() {
     if (!steps.isEmpty()) {
       partitionReassignment.move(steps);
     }
-    if (!steps.isEmpty() || throttled) {
+    if (!steps.isEmpty() || mayBeThrottled()) {
       partitionReassignment.unthrottle();
+    }
+  }
+
+  private boolean mayBeThrottled() {
+    try {
+      Answer.Throttled own =
+          new ReplicaSteps(reassignmentGates.brokers()).throttles(context.sessionPool());
+      return !own.brokers().isEmpty() || !own.topics().isEmpty();
+    } catch (UnreadableException e) {
+      return true; // The step that removes them asks again, and reports a failure.
     }
   }
 

@@ -117,7 +117,7 @@ final class FakeReplicas implements FakeQueries {
 
   Answer.Layout layout() {
     return new Answer.Layout(
-        brokers(), partitions.values().stream().map(Partition::layout).toList(), List.of());
+        brokers(), partitions.values().stream().map(Partition::layout).toList());
   }
 
   List<BrokerDisks> brokerDisks() {

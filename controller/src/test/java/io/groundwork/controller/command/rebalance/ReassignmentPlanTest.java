@@ -24,8 +24,7 @@ class ReassignmentPlanTest {
   }
 
   private static ReassignmentPlan plan(PartitionLayout... partitions) {
-    return ReassignmentPlan.of(
-        new Answer.Layout(List.of(0, 1, 2), List.of(partitions), List.of()), RACKS);
+    return ReassignmentPlan.of(new Answer.Layout(List.of(0, 1, 2), List.of(partitions)), RACKS);
   }
 
   @Test
@@ -70,11 +69,9 @@ class ReassignmentPlanTest {
     Answer.Layout now =
         new Answer.Layout(
             List.of(0, 1, 2),
-            List.of(partition(0, List.of(0, 1), 3, 3), partition(1, List.of(1, 0, 2), 2, 2, 2)),
-            List.of());
+            List.of(partition(0, List.of(0, 1), 3, 3), partition(1, List.of(1, 0, 2), 2, 2, 2)));
     assertThat(ReassignmentPlan.unchanged(steps, now)).isEmpty();
-    Answer.Layout same =
-        new Answer.Layout(List.of(), List.of(partition(2, List.of(0, 1), 1)), List.of());
+    Answer.Layout same = new Answer.Layout(List.of(), List.of(partition(2, List.of(0, 1), 1)));
     assertThat(ReassignmentPlan.unchanged(steps, same)).containsExactly(steps.get(0));
   }
 
@@ -106,8 +103,7 @@ class ReassignmentPlanTest {
             List.of(40L, 100L, 90L));
     assertThat(moving.remainingBytes()).isEqualTo(60);
     Answer.Layout layout =
-        new Answer.Layout(
-            List.of(0, 1, 3), List.of(moving, partition(1, List.of(0), 7)), List.of());
+        new Answer.Layout(List.of(0, 1, 3), List.of(moving, partition(1, List.of(0), 7)));
     assertThat(PartitionMover.movesInProgress(layout))
         .singleElement()
         .satisfies(plannedMove -> assertThat(plannedMove.move().from()).containsExactly(0, 1))
@@ -127,7 +123,7 @@ class ReassignmentPlanTest {
             List.of(3),
             List.of(1),
             List.of(0L, 100L, 100L));
-    Answer.Layout layout = new Answer.Layout(List.of(0, 1, 2), List.of(moving), List.of());
+    Answer.Layout layout = new Answer.Layout(List.of(0, 1, 2), List.of(moving));
     List<PlannedMove> steps = ReassignmentPlan.of(layout, RACKS).steps();
     assertThat(steps)
         .singleElement()

@@ -288,7 +288,7 @@ class RemoveDeadHostFromClusterTest {
     }
     if (query instanceof KafkaQuery.Layout) {
       List<Integer> brokers = IntStream.range(1, cluster.hosts().size()).boxed().toList();
-      return new Answer.Layout(brokers, List.copyOf(partitions.values()), List.of());
+      return new Answer.Layout(brokers, List.copyOf(partitions.values()));
     }
     if (query instanceof KafkaQuery.Reassign reassign) {
       reassign.moves().forEach(this::move);

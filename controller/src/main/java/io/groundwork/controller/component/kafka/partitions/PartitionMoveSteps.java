@@ -193,21 +193,6 @@ public final class PartitionMoveSteps {
     return request("moves begun", new KafkaQuery.Reassign(endpoints(), moves, MILLIS));
   }
 
-  /**
-   * Returns a step that throttles exactly these moves; without moves, it removes all throttles.
-   *
-   * @param within ids of the brokers that move replicas between their directories
-   */
-  public Step throttleStep(long bytesPerSecond, List<PartitionMove> moves, List<Integer> within) {
-    return request(
-        throttleName(moves, within),
-        new KafkaQuery.Throttle(endpoints(), bytesPerSecond, moves, within, MILLIS));
-  }
-
-  static String throttleName(List<PartitionMove> moves, List<Integer> within) {
-    return moves.isEmpty() && within.isEmpty() ? "throttles taken away" : "moves throttled";
-  }
-
   /** Returns a step that elects the preferred leaders. */
   public Step leaderElectionStep(List<PartitionMove> moves) {
     return request(

@@ -59,14 +59,17 @@ public record ReplicaSteps(Brokers brokers) {
   }
 
   /**
-   * Returns a step like {@link PartitionMoveSteps#throttleStep} that keeps the throttles of others.
+   * Returns a step that throttles exactly these moves; without moves, it removes Groundwork's
+   * throttles. Those of others stay.
+   *
+   * @param within ids of the brokers that move replicas between their directories
    */
   public Step throttleStep(long bytesPerSecond, List<PartitionMove> moves, List<Integer> within) {
     boolean keepsWritable =
         brokers.all().stream().allMatch(broker -> capsMinimum(broker.settings().version()));
     return KafkaStep.of(
         brokers,
-        PartitionMoveSteps.throttleName(moves, within),
+        moves.isEmpty() && within.isEmpty() ? "throttles taken away" : "moves throttled",
         PATIENCE,
         new ReplicaQuery.SetOwnThrottles(
             brokers.servers(), bytesPerSecond, moves, within, keepsWritable, MILLIS));

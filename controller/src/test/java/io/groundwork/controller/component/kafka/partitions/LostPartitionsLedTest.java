@@ -26,7 +26,7 @@ class LostPartitionsLedTest {
             return new Answer.Text("requested");
           }
           assertThat(query).isInstanceOf(KafkaQuery.Layout.class);
-          return new Answer.Layout(List.of(0, 1, 2), List.of(partitions), List.of());
+          return new Answer.Layout(List.of(0, 1, 2), List.of(partitions));
         };
     Brokers brokers = Brokers.of(PlanContextBuilder.threeNodes().planContext()).orElseThrow();
     return new LostPartitionsLed(brokers, List.of(1)).run(cluster);

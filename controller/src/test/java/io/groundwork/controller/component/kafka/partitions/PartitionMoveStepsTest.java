@@ -35,7 +35,7 @@ class PartitionMoveStepsTest {
       };
 
   private Verdict checkCompletion(PartitionLayout... partitions) {
-    answer = new Answer.Layout(List.of(0, 1, 2), List.of(partitions), List.of());
+    answer = new Answer.Layout(List.of(0, 1, 2), List.of(partitions));
     return reassignmentGates
         .completionGate(List.of(MOVE), Duration.ofMinutes(1), layouts::add)
         .check(nodeQueries);
@@ -85,8 +85,8 @@ class PartitionMoveStepsTest {
   }
 
   @Test
-  void withoutMovesAllThrottlesAreRemoved() {
-    Step step = reassignmentGates.throttleStep(0, List.of(), List.of());
+  void withoutMovesOnlyGroundworksThrottlesAreRemoved() {
+    Step step = new ReplicaSteps(reassignmentGates.brokers()).throttleStep(0, List.of(), List.of());
     assertThat(step.name()).isEqualTo("throttles taken away");
     assertThat(step.run(nodeQueries)).isEqualTo(new Verdict.Pass("so"));
     assertThat(reassignmentGates.startStep(List.of(MOVE)).run(nodeQueries))
@@ -95,7 +95,7 @@ class PartitionMoveStepsTest {
         .isInstanceOf(Verdict.Pass.class);
     assertThat(queries)
         .extracting(q -> q.getClass().getSimpleName())
-        .containsExactly("Throttle", "Reassign", "ElectLeaders");
+        .containsExactly("SetOwnThrottles", "Reassign", "ElectLeaders");
   }
 
   @Test
