@@ -8,9 +8,12 @@ import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.probe.ClientErrors.UnansweredException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -25,6 +28,145 @@ final class QueryDispatcher {
   private final ZkSessions sessions = new ZkSessions();
   private final KafkaAdmins admins = new KafkaAdmins();
 
+  private final Map<Class<?>, Handler<NodeQuery>> handlers = new HashMap<>();
+
+  /** Answers one type of query. */
+  private interface Handler<Q> {
+    Answer answer(Q query, QueryDeadline deadline) throws UnansweredException, InterruptedException;
+  }
+
+  QueryDispatcher() {
+    addZooKeeper();
+    addMembers();
+    addPartitions();
+    addTopics();
+    addSettings();
+  }
+
+  private void addZooKeeper() {
+    on(NodeQuery.ZkTree.class, (q, time) -> ZkTreeReader.read(sessions, q, time));
+    on(NodeQuery.ZkRoundTrip.class, (q, time) -> ZkRoundTripper.run(sessions, q, time));
+    on(NodeQuery.ZkMembers.class, (q, time) -> ZkReconfigurer.run(q, time));
+    on(MigrationQuery.Log.class, (q, time) -> MetadataLogMigration.read(q.directory()));
+    on(
+        MigrationQuery.Znodes.class,
+        (q, time) -> MigrationZnodes.in(q.connect(), q.chroot(), time, MigrationZnodes::read));
+    on(
+        MigrationQuery.OtherZnodes.class,
+        (q, time) -> MigrationZnodes.in(q.connect(), "", time, at -> at.others(q.clusterId())));
+    on(
+        MigrationQuery.MoveController.class,
+        (q, time) ->
+            MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.moveController(q.broker())));
+    on(
+        MigrationQuery.ReturnController.class,
+        (q, time) ->
+            MigrationZnodes.in(q.connect(), q.chroot(), time, MigrationZnodes::returnController));
+    on(MigrationQuery.Contents.class, this::contents);
+  }
+
+  private void addMembers() {
+    on(KafkaQuery.Registry.class, (q, time) -> reader(q.brokers(), time).readRegistry());
+    on(KafkaQuery.Quorum.class, (q, time) -> controllers(q.controllers(), time).read());
+    on(KafkaQuery.StaticQuorum.class, (q, time) -> StaticQuorumReader.read(q.controllers(), time));
+    on(KafkaQuery.StoredVoters.class, (q, time) -> MetadataLogVoters.read(q.directory()));
+    on(KafkaQuery.AddVoter.class, (q, time) -> controllers(q.controllers(), time).add(q));
+    on(KafkaQuery.RemoveVoter.class, (q, time) -> controllers(q.controllers(), time).remove(q));
+    on(KafkaQuery.UnregisterBroker.class, this::unregister);
+    on(KafkaQuery.RoundTrip.class, (q, time) -> KafkaRoundTripper.run(q, time));
+    on(
+        KafkaQuery.OfflineDirectories.class,
+        (q, time) -> new ProcessReports(admin(q.servers()), time).offlineDirectories(q.brokers()));
+  }
+
+  private void addPartitions() {
+    on(
+        KafkaQuery.Partitions.class,
+        (q, time) ->
+            q.source().isZooKeeper()
+                ? PartitionReader.countByHealth(sessions, q, time)
+                : reader(q.source().brokers(), time).countByHealth(q));
+    on(
+        KafkaQuery.Assignments.class,
+        (q, time) ->
+            q.source().isZooKeeper()
+                ? PartitionReader.listAssignments(sessions, q, time)
+                : reader(q.source().brokers(), time).listAssignments(q));
+    on(KafkaQuery.Layout.class, (q, time) -> KafkaLayouts.read(q, time));
+    on(
+        KafkaQuery.Reassignments.class,
+        (q, time) -> RunningReassignments.read(admin(q.brokers()), time));
+    on(KafkaQuery.Reassign.class, (q, time) -> KafkaMoves.reassign(q, time));
+    on(KafkaQuery.ElectLeaders.class, (q, time) -> KafkaMoves.elect(q, time));
+    on(
+        KafkaQuery.ReturnLeaders.class,
+        (q, time) -> new PreferredLeaders(admin(q.servers()), time).returnNext(q));
+    on(
+        ReplicaQuery.Directories.class,
+        (q, time) -> new ReplicaDirectories(admin(q.servers()), time).read(q.broker()));
+    on(
+        ReplicaQuery.Place.class,
+        (q, time) -> new ReplicaDirectories(admin(q.servers()), time).place(q.places()));
+    on(
+        ReplicaQuery.ReadOwnThrottles.class,
+        (q, time) -> new OwnThrottles(admin(q.servers()), time).read());
+    on(
+        ReplicaQuery.SetOwnThrottles.class,
+        (q, time) -> new OwnThrottles(admin(q.servers()), time).set(q));
+  }
+
+  private void addTopics() {
+    on(TopicQuery.Describe.class, (q, time) -> new TopicStates(admin(q.brokers()), time).read(q));
+    on(
+        TopicQuery.Measure.class,
+        (q, time) -> new TopicMeasurement(admin(q.brokers()), time).read(q));
+    on(
+        TopicQuery.Validate.class,
+        (q, time) -> new TopicChanges(admin(q.brokers()), time).validate(q.changes()));
+    on(TopicQuery.Change.class, QueryDispatcher::change);
+    on(
+        TopicQuery.Delete.class,
+        (q, time) -> new TopicChanges(admin(q.brokers()), time).delete(q.name()));
+    on(
+        KafkaQuery.Groups.class,
+        (q, time) -> new ConsumerLagReader(admin(q.brokers()), time).read(q.names()));
+  }
+
+  private void addSettings() {
+    on(
+        KafkaQuery.Settings.class,
+        (q, time) ->
+            new ProcessReports(admin(q.servers(), q.isController()), time).settings(q.nodes()));
+    on(
+        KafkaQuery.ClusterSettings.class,
+        (q, time) -> new ClusterSettings(admin(q.brokers()), time).read());
+    on(
+        KafkaQuery.ChangeClusterSettings.class,
+        (q, time) -> new ClusterSettings(admin(q.brokers()), time).change(q));
+    on(
+        KafkaQuery.Accounts.class,
+        (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).read(q));
+    on(
+        KafkaQuery.ChangeAccounts.class,
+        (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).change(q));
+    on(
+        KafkaQuery.ReloadCertificates.class,
+        (q, time) -> reload(admin(q.servers(), q.isController()), q, time));
+    on(QuotaQuery.Read.class, (q, time) -> UserQuotas.read(admin(q.brokers()), time));
+    on(
+        QuotaQuery.Change.class,
+        (q, time) -> UserQuotas.change(q.quotas(), admin(q.brokers()), time));
+  }
+
+  private <Q extends NodeQuery> void on(Class<Q> type, Handler<Q> handler) {
+    handlers.put(type, (query, deadline) -> handler.answer(type.cast(query), deadline));
+  }
+
+  /** Returns the types of the queries that it answers. */
+  Set<Class<?>> types() {
+    return Set.copyOf(handlers.keySet());
+  }
+
   /** Closes the sessions, so that servers need not wait until they expire. */
   void close() throws InterruptedException {
     sessions.dropAll();
@@ -32,27 +174,12 @@ final class QueryDispatcher {
   }
 
   Answer answer(NodeQuery query) {
-    QueryDeadline deadline = new QueryDeadline(query.timeoutMillis());
-    try {
-      if (query instanceof NodeQuery.ZkTree) {
-        return ZkTreeReader.read(sessions, (NodeQuery.ZkTree) query, deadline);
-      }
-      if (query instanceof KafkaQuery
-          || query instanceof TopicQuery
-          || query instanceof ReplicaQuery
-          || query instanceof QuotaQuery) {
-        return answerWithUsableClient(query, deadline);
-      }
-      if (query instanceof MigrationQuery migration) {
-        return MigrationQueries.answer(migration, admins, deadline);
-      }
-      if (query instanceof NodeQuery.ZkRoundTrip) {
-        return ZkRoundTripper.run(sessions, (NodeQuery.ZkRoundTrip) query, deadline);
-      }
-      if (query instanceof NodeQuery.ZkMembers) {
-        return ZkReconfigurer.run((NodeQuery.ZkMembers) query, deadline);
-      }
+    Handler<NodeQuery> handler = handlers.get(query.getClass());
+    if (handler == null) {
       return new Answer.Failure(query.getClass().getSimpleName() + " needs no probe", true);
+    }
+    try {
+      return answerWithUsableClient(handler, query, new QueryDeadline(query.timeoutMillis()));
     } catch (UnansweredException e) {
       return new Answer.Failure(e.reason(), e.isPermanent());
     } catch (InterruptedException e) {
@@ -67,10 +194,11 @@ final class QueryDispatcher {
    * Answers with a new client if the present one cannot be used any more. After a timeout, the next
    * query gets a new one: a connection to a host that has just gone may hang.
    */
-  private Answer answerWithUsableClient(NodeQuery query, QueryDeadline deadline)
+  private Answer answerWithUsableClient(
+      Handler<NodeQuery> handler, NodeQuery query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     try {
-      return answerKafka(query, deadline);
+      return handler.answer(query, deadline);
     } catch (UnansweredException e) {
       if (e.isClientUnusable() || deadline.isExpired()) {
         admins.forgetAll();
@@ -78,130 +206,41 @@ final class QueryDispatcher {
       if (!e.isClientUnusable() || deadline.isExpired()) {
         throw e;
       }
-      return answerKafka(query, deadline);
+      return handler.answer(query, deadline);
     } finally {
       admins.release();
     }
   }
 
-  private Answer answerKafka(NodeQuery query, QueryDeadline deadline)
+  private Answer contents(MigrationQuery.Contents query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    if (query instanceof TopicQuery topics) {
-      return TopicQueries.answer(topics, admins, deadline);
+    try {
+      return new ClusterContents(admin(query.brokers()), deadline).read();
+    } catch (UnansweredException e) {
+      admins.forgetAll(); // Brokers answer other requests after each stage.
+      throw e;
     }
-    if (query instanceof QuotaQuery quotas) {
-      return UserQuotas.answer(quotas, admins.ofBrokers(quotas.brokers()), deadline);
+  }
+
+  /** Uses a client of its own: the shared one would give up on a large request, and repeat it. */
+  private static Answer change(TopicQuery.Change query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    Admin own = Admin.create(KafkaClientProperties.admin(query.brokers(), deadline));
+    try {
+      return new TopicChanges(own, deadline).apply(query.changes());
+    } finally {
+      own.close(Duration.ZERO);
     }
-    if (query instanceof KafkaQuery.Partitions) {
-      KafkaQuery.Partitions partitions = (KafkaQuery.Partitions) query;
-      return partitions.source().isZooKeeper()
-          ? PartitionReader.countByHealth(sessions, partitions, deadline)
-          : reader(partitions.source().brokers(), deadline).countByHealth(partitions);
-    }
-    if (query instanceof KafkaQuery.Assignments) {
-      KafkaQuery.Assignments assignments = (KafkaQuery.Assignments) query;
-      return assignments.source().isZooKeeper()
-          ? PartitionReader.listAssignments(sessions, assignments, deadline)
-          : reader(assignments.source().brokers(), deadline).listAssignments(assignments);
-    }
-    if (query instanceof KafkaQuery.Registry) {
-      return reader(((KafkaQuery.Registry) query).brokers(), deadline).readRegistry();
-    }
-    if (query instanceof KafkaQuery.Quorum) {
-      return controllers(((KafkaQuery.Quorum) query).controllers(), deadline).read();
-    }
-    if (query instanceof KafkaQuery.StaticQuorum quorum) {
-      return StaticQuorumReader.read(quorum.controllers(), deadline);
-    }
-    if (query instanceof KafkaQuery.StoredVoters) {
-      return MetadataLogVoters.read(((KafkaQuery.StoredVoters) query).directory());
-    }
-    if (query instanceof KafkaQuery.Reassignments) {
-      return RunningReassignments.read(
-          admins.ofBrokers(((KafkaQuery.Reassignments) query).brokers()), deadline);
-    }
-    if (query instanceof KafkaQuery.AddVoter) {
-      KafkaQuery.AddVoter addVoter = (KafkaQuery.AddVoter) query;
-      return controllers(addVoter.controllers(), deadline).add(addVoter);
-    }
-    if (query instanceof KafkaQuery.RemoveVoter) {
-      KafkaQuery.RemoveVoter removeVoter = (KafkaQuery.RemoveVoter) query;
-      return controllers(removeVoter.controllers(), deadline).remove(removeVoter);
-    }
-    if (query instanceof KafkaQuery.ReturnLeaders) {
-      KafkaQuery.ReturnLeaders returnLeaders = (KafkaQuery.ReturnLeaders) query;
-      return new PreferredLeaders(admins.ofBrokers(returnLeaders.servers()), deadline)
-          .returnNext(returnLeaders);
-    }
-    if (query instanceof KafkaQuery.UnregisterBroker) {
-      KafkaQuery.UnregisterBroker unregister = (KafkaQuery.UnregisterBroker) query;
-      AdminFutures.await(
-          admins.ofBrokers(unregister.brokers()).unregisterBroker(unregister.id()).all(),
-          "unregistering broker " + unregister.id(),
-          BrokerIdNotRegisteredException.class,
-          deadline);
-      return new Answer.Text("broker " + unregister.id() + " is not registered");
-    }
-    if (query instanceof KafkaQuery.Settings) {
-      KafkaQuery.Settings settings = (KafkaQuery.Settings) query;
-      Admin admin =
-          settings.isController()
-              ? admins.ofControllers(settings.servers())
-              : admins.ofBrokers(settings.servers());
-      return new ProcessReports(admin, deadline).settings(settings.nodes());
-    }
-    if (query instanceof KafkaQuery.OfflineDirectories) {
-      KafkaQuery.OfflineDirectories offline = (KafkaQuery.OfflineDirectories) query;
-      return new ProcessReports(admins.ofBrokers(offline.servers()), deadline)
-          .offlineDirectories(offline.brokers());
-    }
-    if (query instanceof KafkaQuery.ClusterSettings) {
-      Admin admin = admins.ofBrokers(((KafkaQuery.ClusterSettings) query).brokers());
-      return new ClusterSettings(admin, deadline).read();
-    }
-    if (query instanceof KafkaQuery.ChangeClusterSettings) {
-      KafkaQuery.ChangeClusterSettings change = (KafkaQuery.ChangeClusterSettings) query;
-      return new ClusterSettings(admins.ofBrokers(change.brokers()), deadline).change(change);
-    }
-    if (query instanceof KafkaQuery.Accounts) {
-      KafkaQuery.Accounts accounts = (KafkaQuery.Accounts) query;
-      return new KafkaAccountChanges(admins.ofBrokers(accounts.brokers()), deadline).read(accounts);
-    }
-    if (query instanceof KafkaQuery.ChangeAccounts) {
-      KafkaQuery.ChangeAccounts change = (KafkaQuery.ChangeAccounts) query;
-      return new KafkaAccountChanges(admins.ofBrokers(change.brokers()), deadline).change(change);
-    }
-    if (query instanceof KafkaQuery.ReloadCertificates) {
-      KafkaQuery.ReloadCertificates reload = (KafkaQuery.ReloadCertificates) query;
-      return reload(
-          reload.isController()
-              ? admins.ofControllers(reload.servers())
-              : admins.ofBrokers(reload.servers()),
-          reload,
-          deadline);
-    }
-    if (query instanceof KafkaQuery.RoundTrip) {
-      return KafkaRoundTripper.run((KafkaQuery.RoundTrip) query, deadline);
-    }
-    if (query instanceof KafkaQuery.Groups) {
-      KafkaQuery.Groups groups = (KafkaQuery.Groups) query;
-      return new ConsumerLagReader(admins.ofBrokers(groups.brokers()), deadline)
-          .read(groups.names());
-    }
-    if (query instanceof ReplicaQuery) {
-      ReplicaQuery replicas = (ReplicaQuery) query;
-      return ReplicaDirectories.answer(admins.ofBrokers(replicas.servers()), replicas, deadline);
-    }
-    if (query instanceof KafkaQuery.Layout) {
-      return KafkaLayouts.read((KafkaQuery.Layout) query, deadline);
-    }
-    if (query instanceof KafkaQuery.Reassign) {
-      return KafkaMoves.reassign((KafkaQuery.Reassign) query, deadline);
-    }
-    if (query instanceof KafkaQuery.ElectLeaders) {
-      return KafkaMoves.elect((KafkaQuery.ElectLeaders) query, deadline);
-    }
-    throw new IllegalArgumentException("unknown query " + query);
+  }
+
+  private Answer unregister(KafkaQuery.UnregisterBroker query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    AdminFutures.await(
+        admin(query.brokers()).unregisterBroker(query.id()).all(),
+        "unregistering broker " + query.id(),
+        BrokerIdNotRegisteredException.class,
+        deadline);
+    return new Answer.Text("broker " + query.id() + " is not registered");
   }
 
   /** Sets the same paths again, which makes the process read the files. */
@@ -225,6 +264,14 @@ final class QueryDispatcher {
             "loading the certificates",
             deadline);
     return new Answer.Text("certificates loaded");
+  }
+
+  private Admin admin(String brokers) {
+    return admins.ofBrokers(brokers);
+  }
+
+  private Admin admin(String servers, boolean isController) {
+    return isController ? admins.ofControllers(servers) : admins.ofBrokers(servers);
   }
 
   private KafkaMetadataReader reader(String brokers, QueryDeadline deadline) {

@@ -5,7 +5,6 @@ import io.groundwork.agent.query.LogDirectories;
 import io.groundwork.agent.query.LogDirectories.LogDirectory;
 import io.groundwork.agent.query.LogDirectories.StoredReplica;
 import io.groundwork.agent.query.ReplicaPlace;
-import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.probe.ClientErrors.UnansweredException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,27 +24,12 @@ final class ReplicaDirectories {
   private final Admin admin;
   private final QueryDeadline deadline;
 
-  private ReplicaDirectories(Admin admin, QueryDeadline deadline) {
+  ReplicaDirectories(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
   }
 
-  static Answer answer(Admin admin, ReplicaQuery query, QueryDeadline deadline)
-      throws UnansweredException, InterruptedException {
-    if (query instanceof ReplicaQuery.Directories) {
-      return new ReplicaDirectories(admin, deadline)
-          .read(((ReplicaQuery.Directories) query).broker());
-    }
-    if (query instanceof ReplicaQuery.Place) {
-      return new ReplicaDirectories(admin, deadline).place(((ReplicaQuery.Place) query).places());
-    }
-    OwnThrottles throttles = new OwnThrottles(admin, deadline);
-    return query instanceof ReplicaQuery.SetOwnThrottles
-        ? throttles.set((ReplicaQuery.SetOwnThrottles) query)
-        : throttles.read();
-  }
-
-  private Answer read(int broker) throws UnansweredException, InterruptedException {
+  Answer read(int broker) throws UnansweredException, InterruptedException {
     String what = "listing the log directories of broker " + broker;
     Map<String, LogDirDescription> described =
         AdminFutures.get(admin.describeLogDirs(List.of(broker)).allDescriptions(), what, deadline)
@@ -79,7 +63,7 @@ final class ReplicaDirectories {
   }
 
   /** A broker without the replica answers with an error, but remembers the directory. */
-  private Answer place(List<ReplicaPlace> places) throws UnansweredException, InterruptedException {
+  Answer place(List<ReplicaPlace> places) throws UnansweredException, InterruptedException {
     Map<TopicPartitionReplica, String> wanted = new HashMap<>();
     for (ReplicaPlace each : places) {
       wanted.put(

@@ -1,7 +1,6 @@
 package io.groundwork.probe;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.probe.ClientErrors.UnansweredException;
 import java.math.BigDecimal;
@@ -20,14 +19,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 final class UserQuotas {
   private UserQuotas() {}
 
-  static Answer answer(QuotaQuery query, Admin admin, QueryDeadline deadline)
-      throws UnansweredException, InterruptedException {
-    return query instanceof QuotaQuery.Change change
-        ? change(change.quotas(), admin, deadline)
-        : read(admin, deadline);
-  }
-
-  private static Answer read(Admin admin, QueryDeadline deadline)
+  static Answer read(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     List<Quota> quotas = new ArrayList<>();
     var asked = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
@@ -45,7 +37,7 @@ final class UserQuotas {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
-  private static Answer change(List<Quota> quotas, Admin admin, QueryDeadline deadline)
+  static Answer change(List<Quota> quotas, Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Map<ClientQuotaEntity, List<ClientQuotaAlteration.Op>> operations = new HashMap<>();
     for (Quota quota : quotas) {

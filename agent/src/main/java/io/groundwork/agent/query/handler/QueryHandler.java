@@ -26,10 +26,18 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Answers queries, either in the agent or with the probe. */
 public final class QueryHandler implements AutoCloseable {
+  private static final Path ROOT = Path.of("/");
+
+  /** What the agent answers itself, by the type of a query or of its family. */
+  private final Map<Class<?>, Function<NodeQuery, Answer>> handlers = new LinkedHashMap<>();
+
   private final ProbeProcess probe;
   private final NfsMounts mounts = new NfsMounts(Path.of("/run"), new SystemCommands());
 
@@ -38,101 +46,60 @@ public final class QueryHandler implements AutoCloseable {
    */
   public QueryHandler(Path probe) {
     this.probe = new ProbeProcess(probe);
+    on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
+    on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
+    on(NodeQuery.HttpStatus.class, q -> SocketQueries.status(q));
+    on(NodeQuery.Metric.class, q -> SocketQueries.metric(q));
+    on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));
+    on(NodeQuery.NfsRoundTrip.class, q -> mounts.answer(q));
+    on(NodeQuery.Guarded.class, q -> confirmation().state(q.guard()));
+    on(NodeQuery.Confirm.class, q -> confirmation().confirm(q.guard()));
+    on(NodeQuery.Clock.class, q -> new Answer.Text(Long.toString(System.currentTimeMillis())));
+    on(NodeQuery.MainProcess.class, q -> mainProcess(q.unit()));
+    on(NodeQuery.Names.class, q -> DirectoryListing.of(q.directories(), new LiveView()));
+    on(NodeQuery.Classes.class, q -> ClassSearch.answer(q));
+    on(
+        NodeQuery.DiskUsage.class,
+        q -> new DiskFree(new LiveView(), new SystemCommands()).answer(q));
+    on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
+    on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
+    on(NodeQuery.Configuration.class, q -> ConfigurationReader.answer(q, new LiveView()));
+    on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));
+    on(NodeQuery.Uncopied.class, q -> DirectoryCopies.answer(q, new LiveView()));
+    on(NodeQuery.UnitWork.class, q -> new ServiceActivity(ROOT, new SystemCommands()).of(q.unit()));
+    on(
+        FormerMembers.Query.class,
+        q -> FormerMemberSearch.answer(q, new LiveView().withQueries(this::answer)));
+    on(RebootQuery.class, q -> new RebootQueries(ROOT, new SystemCommands()).answer(q));
+    on(
+        FormerProcesses.Query.class,
+        q -> new FormerProcessFinder(ROOT, new SystemCommands()).answer());
+    on(FormerQuery.class, q -> new FormerQueries(ROOT).answer(q));
+    on(NodeQuery.ExitCode.class, q -> exitCode(q));
+    on(NodeQuery.KubeadmPreflight.class, q -> KubeadmPreflightQuery.ask(q));
+    on(
+        SourceQuery.PackageTrial.class,
+        q -> new TrialInstallation(ROOT, new SystemCommands()).answer(q));
+    on(SourceQuery.ImageSearch.class, q -> new ImageSources(ROOT, new SystemCommands()).answer(q));
+    on(KubernetesQuery.class, q -> new KubernetesCommands(ROOT, new SystemCommands()).answer(q));
+  }
+
+  private <Q> void on(Class<Q> type, Function<Q, Answer> handler) {
+    handlers.put(type, query -> handler.apply(type.cast(query)));
   }
 
   /** Returns the answer; a {@link Answer.Failure} if the query failed. */
   public Answer answer(NodeQuery query) {
-    if (query instanceof NodeQuery.Connect) {
-      return SocketQueries.connect((NodeQuery.Connect) query);
-    }
-    if (query instanceof NodeQuery.TlsServer) {
-      return TlsHandshake.answer((NodeQuery.TlsServer) query);
-    }
-    if (query instanceof NodeQuery.HttpStatus page) {
-      return SocketQueries.status(page);
-    }
-    if (query instanceof NodeQuery.Metric) {
-      return SocketQueries.metric((NodeQuery.Metric) query);
-    }
-    if (query instanceof NodeQuery.Srvr) {
-      return SocketQueries.srvr((NodeQuery.Srvr) query);
-    }
-    if (query instanceof NodeQuery.NfsRoundTrip) {
-      return mounts.answer((NodeQuery.NfsRoundTrip) query);
-    }
-    if (query instanceof NodeQuery.Guarded) {
-      return confirmation().state(((NodeQuery.Guarded) query).guard());
-    }
-    if (query instanceof NodeQuery.Confirm) {
-      return confirmation().confirm(((NodeQuery.Confirm) query).guard());
-    }
-    if (query instanceof NodeQuery.Clock) {
-      return new Answer.Text(Long.toString(System.currentTimeMillis()));
-    }
-    if (query instanceof NodeQuery.MainProcess) {
-      return mainProcess(((NodeQuery.MainProcess) query).unit());
-    }
-    if (query instanceof NodeQuery.Names) {
-      return DirectoryListing.of(((NodeQuery.Names) query).directories(), new LiveView());
-    }
-    if (query instanceof NodeQuery.Classes) {
-      return ClassSearch.answer((NodeQuery.Classes) query);
-    }
-    if (query instanceof NodeQuery.DiskUsage) {
-      return new DiskFree(new LiveView(), new SystemCommands()).answer((NodeQuery.DiskUsage) query);
-    }
-    if (query instanceof NodeQuery.DeletedReplicas) {
-      return DeletedReplicaSizes.answer((NodeQuery.DeletedReplicas) query, new LiveView());
-    }
-    if (query instanceof NodeQuery.TopicIds topicIds) {
-      return StoredTopicIds.answer(topicIds, new LiveView());
-    }
-    if (query instanceof NodeQuery.Configuration file) {
-      return ConfigurationReader.answer(file, new LiveView());
-    }
-    if (query instanceof NodeQuery.SysctlOverrides) {
-      return new SysctlFiles(new LiveView()).answer((NodeQuery.SysctlOverrides) query);
-    }
-    if (query instanceof NodeQuery.Uncopied) {
-      return DirectoryCopies.answer((NodeQuery.Uncopied) query, new LiveView());
-    }
-    if (query instanceof NodeQuery.UnitWork) {
-      return new ServiceActivity(Path.of("/"), new SystemCommands())
-          .of(((NodeQuery.UnitWork) query).unit());
-    }
-    if (query instanceof FormerMembers.Query members) {
-      return FormerMemberSearch.answer(members, new LiveView().withQueries(this::answer));
-    }
-    if (query instanceof RebootQuery) {
-      return new RebootQueries(Path.of("/"), new SystemCommands()).answer((RebootQuery) query);
-    }
-    if (query instanceof FormerProcesses.Query) {
-      return new FormerProcessFinder(Path.of("/"), new SystemCommands()).answer();
-    }
-    if (query instanceof FormerQuery former) {
-      return new FormerQueries(Path.of("/")).answer(former);
-    }
-    if (query instanceof NodeQuery.ExitCode) {
-      return exitCode((NodeQuery.ExitCode) query);
-    }
-    if (query instanceof NodeQuery.KubeadmPreflight) {
-      return KubeadmPreflightQuery.ask((NodeQuery.KubeadmPreflight) query);
-    }
-    if (query instanceof SourceQuery.PackageTrial trial) {
-      return new TrialInstallation(Path.of("/"), new SystemCommands()).answer(trial);
-    }
-    if (query instanceof SourceQuery.ImageSearch search) {
-      return new ImageSources(Path.of("/"), new SystemCommands()).answer(search);
-    }
-    if (query instanceof KubernetesQuery) {
-      return new KubernetesCommands(Path.of("/"), new SystemCommands())
-          .answer((KubernetesQuery) query);
+    for (Map.Entry<Class<?>, Function<NodeQuery, Answer>> each : handlers.entrySet()) {
+      if (each.getKey().isInstance(query)) {
+        return each.getValue().apply(query);
+      }
     }
     return probe.ask(query);
   }
 
   private static Confirmation confirmation() {
-    return new Confirmation(Path.of("/"), new SystemCommands());
+    return new Confirmation(ROOT, new SystemCommands());
   }
 
   private static Answer mainProcess(String unit) {
