@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.groundwork.controller.engine.SessionPool;
 import java.io.PrintStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,30 @@ class ImportRulesTest {
             .resideInAnyPackage(
                 "io.groundwork.controller.command..", "io.groundwork.controller.component.(*)..")
             .allowEmptyShould(false));
+  }
+
+  @Test
+  void onlyCheckAndVerifyPickTheirChecks() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.controller.command..")
+            .and()
+            .haveNameNotMatching(".*[.](Check|Verify)Command")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                ".*[.](ComponentChecks|ReviewCheck|TakeoverChecks|GatherConditions|LiveChecks)"));
+  }
+
+  @Test
+  void onlyTheReviewAllowsChanges() {
+    assertRule(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("ChangeReview")
+            .should()
+            .callMethod(SessionPool.class, "allowChanges"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
@@ -22,6 +23,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,39 @@ public class FakeComponent implements Component {
   public @Nullable String changeSinceTakeover;
   public final List<String> dataDirectories = new ArrayList<>();
   public final FakeRecovery recovery;
-  public LiveChecks liveChecks = LiveChecks.NONE;
+  public final List<String> needs = new ArrayList<>();
+  public @Nullable Integer memberId;
+  public final List<Finding> editFindings = new ArrayList<>();
+  public final List<Finding> memberFindings = new ArrayList<>();
+  public final List<Finding> changeFindings = new ArrayList<>();
+  public final List<Finding> startFindings = new ArrayList<>();
+  public final List<Finding> sourceFindings = new ArrayList<>();
+  public final List<String> losses = new ArrayList<>();
+  public LiveChecks liveChecks =
+      new LiveChecks() {
+        @Override
+        public void checkEdits(NodeQueries nodeQueries, Findings into) {
+          editFindings.forEach(into::add);
+        }
+
+        @Override
+        public void checkMembers(NodeQueries nodeQueries, Findings into) {
+          memberFindings.forEach(into::add);
+        }
+
+        @Override
+        public void checkChanges(
+            Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings into) {
+          changeFindings.forEach(into::add);
+          losses.forEach(into::addLoss);
+        }
+
+        @Override
+        public void checkStart(
+            Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings into) {
+          startFindings.forEach(into::add);
+        }
+      };
 
   private FakeComponent(String name) {
     this.name = name;
@@ -78,6 +112,17 @@ public class FakeComponent implements Component {
   @Override
   public void preflight(PlanContext planContext, Findings into) {
     findings.forEach(into::add);
+  }
+
+  @Override
+  public void preflightSources(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings into) {
+    sourceFindings.forEach(into::add);
+  }
+
+  @Override
+  public List<String> needs(Host host) {
+    return needs;
   }
 
   @Override
@@ -172,6 +217,11 @@ public class FakeComponent implements Component {
     @Override
     public String cluster(Inventory inventory) {
       return cluster;
+    }
+
+    @Override
+    public @Nullable Integer memberId(PlanContext planContext, Host host) {
+      return memberId;
     }
 
     @Override

@@ -52,6 +52,10 @@ public final class RunScenario {
   public Cancellation cancellation = new Cancellation();
   private final Map<String, List<String>> roles = new LinkedHashMap<>();
   private final @Nullable PlanContextBuilder cluster;
+
+  /** Values for the inventory of the fake hosts, by their path. */
+  public final Map<String, String> edits = new LinkedHashMap<>();
+
   public List<String> limit = List.of();
   public List<String> only = List.of();
   public ExitCodes exit = new ExitCodes(3);
@@ -208,6 +212,7 @@ public final class RunScenario {
               "{address: %s.test, roles: [%s]}".formatted(host, String.join(", ", has)));
           has.forEach(role -> schemas.put(role, FakeComponent.of(role, null).schema()));
         });
+    edits.forEach(yaml::set);
     return yaml.load(List.copyOf(schemas.values()));
   }
 }

@@ -83,6 +83,13 @@ class ScalingIT {
     CommandOutput grown = Groundwork.install(four).expectExit(0);
     assertThat(grown.changedResources().stream().filter(c -> THREE.contains(c.split(" ", 2)[0])))
         .allMatch(c -> c.endsWith("/etc/hosts"));
+
+    // The removal of this broker must not carry out an edit that install refuses.
+    String edited = four.set("/components/kafka-controller/port", "9193").write().toString();
+    CommandOutput refused =
+        Groundwork.run("remove", "--host", "node4", "-i", edited, "--yes", "--output", "json");
+    assertThat(refused.expectExit(3).text()).contains("kafka-controller-address");
+    assertThat(refused.count("changed")).isZero();
   }
 
   private void addControllers() {

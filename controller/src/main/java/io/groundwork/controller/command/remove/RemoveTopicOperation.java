@@ -47,7 +47,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
 
   @Override
   public void run(RunContext context) {
-    requireUserTopic(context);
+    requireUserTopic();
     PlanContext planContext =
         new Preflight(context).connect(dryRun ? Access.VERIFY : Access.CHANGE);
     if (!planContext.unreachable().isEmpty()) {
@@ -55,6 +55,10 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     }
     ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_TOPIC);
     review.require(planContext, hosts -> new IntendedChange.InCluster(hosts, true));
+    if (context.runInputs().inventory().with(Broker.NAME).isEmpty()) {
+      throw invalid(
+          "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
+    }
     Brokers brokers =
         Brokers.of(planContext)
             .filter(ClusterTopics::canBeRead)
@@ -77,11 +81,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }
 
-  private void requireUserTopic(RunContext context) {
-    if (context.runInputs().inventory().with(Broker.NAME).isEmpty()) {
-      throw invalid(
-          "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
-    }
+  private void requireUserTopic() {
+
     Violation name = TopicValidation.name(topic);
     if (name != null) {
       throw invalid(name.message(), "Give the name of one topic, without a pattern.");

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.controller.engine.ActionJournal;
+import io.groundwork.controller.engine.ClusterRecord;
 import io.groundwork.controller.engine.FakeSession;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a fake node a boot id, a record, a user's command, and services that stop and start. */
-final class FakeMachine {
-  final FakeSession node;
+public final class FakeMachine {
+  public final FakeSession node;
   @Nullable String record;
   String exitCode = "0";
 
@@ -28,14 +29,14 @@ final class FakeMachine {
 
   boolean needsReboot;
   boolean refusesReboot;
-  long clockOffset;
+  public long clockOffset;
   Runnable atBoot = () -> {};
 
   private final ActionJournal journal;
   private int boots = 1;
   private String succeeded = "";
 
-  FakeMachine(FakeSession node, ActionJournal journal) {
+  public FakeMachine(FakeSession node, ActionJournal journal) {
     this.node = node;
     this.journal = journal;
     node.answers = this::answer;
@@ -43,13 +44,13 @@ final class FakeMachine {
     mountDataOn("/data");
   }
 
-  void run(Service service) {
+  public void run(Service service) {
     node.drift.remove(service.id());
     node.differs(new ServiceStopped(service.unit()), "running");
     node.differs(new ServiceDisabled(service.unit()), "enabled");
   }
 
-  void stop(String unit) {
+  public void stop(String unit) {
     node.drift.remove(new ServiceStopped(unit).id());
     node.differs(new Service(unit, List.of(), "", ""), "running");
   }
@@ -59,6 +60,9 @@ final class FakeMachine {
   }
 
   private void applied(Resource resource) {
+    if (resource.id().endsWith(ClusterRecord.PATH)) {
+      return;
+    }
     if (resource instanceof File file) {
       record = file.content();
     } else if (resource instanceof File.Reverted) {

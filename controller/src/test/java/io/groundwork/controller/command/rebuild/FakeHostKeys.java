@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Simulates a known_hosts file with the old key and a host that presents a new one. */
-final class FakeHostKeys implements HostKeys {
-  static final String NEW = "SHA256:" + "n".repeat(43);
+public final class FakeHostKeys implements HostKeys {
+  public static final String NEW = "SHA256:" + "n".repeat(43);
   static final String OTHER = "SHA256:" + "o".repeat(43);
   final List<String> accepted = new ArrayList<>();
-  String known = OTHER;
+  public String known = OTHER;
 
   @Override
   public Comparison compare(Host host) {

@@ -1,0 +1,271 @@
+package io.groundwork.controller.command;
+
+import static io.groundwork.agent.takeover.FormerMember.Stage.FOUND;
+import static io.groundwork.agent.takeover.FormerMember.Stage.TAKEN_OVER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.engine.FakeComponent;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.Planner;
+import io.groundwork.controller.engine.Preflight;
+import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.Exemptions;
+import io.groundwork.controller.engine.review.ReviewCheck;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs every command that changes something against one refused situation for every check. The
+ * switches here and in {@link ReviewScenario} do not compile without a row for each.
+ */
+@Timeout(30)
+class ReviewPairsTest {
+  private static final Set<String> CHANGING =
+      Set.of(
+          "install",
+          "restart",
+          "start",
+          "stop",
+          "reboot",
+          "rebalance",
+          "remove",
+          "rebuild",
+          "reset");
+  private static final Set<String> CHANGING_NO_CLUSTER =
+      Set.of(
+          "plan",
+          "check",
+          "verify",
+          "status",
+          "validate",
+          "manifests",
+          "metrics",
+          "client",
+          "requests",
+          "facts",
+          "kubeconfig",
+          "report",
+          "history",
+          "init",
+          "adopt",
+          "schema",
+          "completion",
+          "manual",
+          "lab",
+          "demo");
+  private static final Finding REFUSED =
+      new Finding(null, "situation", Level.ERROR, "it is refused", "", "", false);
+
+  private final ReviewScenario hosts = new ReviewScenario();
+
+  /** Creates the situation that a check refuses, and returns words of that refusal. */
+  private String arrange(ReviewCheck check) {
+    FakeComponent keeper = hosts.keeper;
+    return switch (check) {
+      case MACHINE ->
+          after(
+              () -> hosts.run.edits.put("/hosts/a/address", "10.9.9.9"),
+              "not an address of this machine");
+      case CLUSTER ->
+          after(
+              () -> hosts.record("prod", Map.of("keeper.directories", List.of("/prod"))),
+              "belongs to the cluster prod");
+      case TAKEOVER_BEGUN ->
+          after(() -> hosts.adopt(FOUND, FOUND, FOUND), "have not been taken over yet");
+      case TAKEOVER_FINISHED ->
+          after(() -> hosts.adopt(TAKEN_OVER, FOUND, FOUND), "have not been taken over yet");
+      case FORMER_MEMBERS ->
+          after(
+              () -> {
+                hosts.adopt();
+                hosts.node("a").facts.directory(ReviewScenario.DATA, "snapshot");
+              },
+              "no process of keeper runs here");
+      case REQUIREMENTS -> refusedIn(keeper.findings);
+      case EDITS -> refusedIn(keeper.editFindings);
+      case MEMBERS -> refusedIn(keeper.memberFindings);
+      case STAGES -> after(this::addStage, "takes several steps");
+      case REMOVAL -> after(() -> keeper.revertBlockedBy.put("c", "it is in use"), "it is in use");
+      case TAKEOVERS ->
+          after(
+              () -> {
+                hosts.adopt(FOUND, FOUND, FOUND);
+                addStage();
+              },
+              "no way back to the former installation");
+      case DATA -> refusedIn(hosts.withoutData);
+      case FILES ->
+          after(
+              () -> hosts.run.differs("keeper", ReviewScenario.PROGRAM, "tree"),
+              "no plan has shown");
+      case CHANGES -> refusedIn(keeper.changeFindings);
+      case NEEDED_COMPONENTS ->
+          after(
+              () -> {
+                hosts.run.only = List.of("keeper", "broker");
+                hosts.run.differs("runtime", ReviewScenario.RUNTIME, "present");
+              },
+              "leaves this out");
+      case START -> refusedIn(keeper.startFindings);
+      case CONDITIONS -> refusedIn(keeper.sourceFindings);
+      case AVAILABILITY ->
+          after(
+              () -> {
+                hosts.run.differs("broker", ReviewScenario.BROKER, "restart");
+                hosts.risks.add(REFUSED);
+              },
+              REFUSED.seen());
+      case CLOCKS ->
+          after(
+              () -> {
+                hosts.node("c").facts.file(RebootQuery.RECORD, "");
+                hosts.machines.get("c").clockOffset = 3_600_000;
+              },
+              "its clock is wrong after a reboot");
+      case DELETION ->
+          after(
+              () -> {
+                hosts.record("prod", Map.of());
+                hosts.deletesData = true;
+                keeper.losses.add("Messages will be deleted.");
+              },
+              "only under the recorded name");
+    };
+  }
+
+  private void addStage() {
+    hosts.keeper.stages.add(Stage.transition("half way", Set.of("a"), List.of()));
+  }
+
+  private static String after(Runnable arrangement, String refusal) {
+    arrangement.run();
+    return refusal;
+  }
+
+  private static String refusedIn(List<Finding> findings) {
+    findings.add(REFUSED);
+    return REFUSED.seen();
+  }
+
+  private void prepare(ChangingCommand command) {
+    if (command == ChangingCommand.HAND_BACK) {
+      hosts.adopt(TAKEN_OVER, TAKEN_OVER, TAKEN_OVER);
+    }
+  }
+
+  static Stream<Arguments> pairs() {
+    return Stream.of(ChangingCommand.values())
+        .flatMap(
+            command -> Stream.of(ReviewCheck.values()).map(check -> Arguments.of(command, check)));
+  }
+
+  static Stream<Arguments> pairsOfDryRuns() {
+    return pairs().filter(pair -> pair.get()[0] != ChangingCommand.START);
+  }
+
+  @ParameterizedTest(name = "{0}, {1}")
+  @MethodSource("pairs")
+  void aCommandIsRefusedBeforeAnyChangeUnlessItIsExempt(
+      ChangingCommand command, ReviewCheck check) {
+    prepare(command);
+    String refusal = arrange(check);
+
+    hosts.run(command);
+
+    if (Exemptions.reason(command, check).isPresent()) {
+      assertThat(hosts.errors()).noneMatch(error -> error.contains(refusal));
+    } else {
+      assertThat(hosts.errors()).anyMatch(error -> error.contains(refusal));
+      assertThat(hosts.run.exit()).isEqualTo(3);
+      assertThat(hosts.changes()).isEmpty();
+      assertThat(hosts.questions).isEmpty();
+    }
+  }
+
+  @ParameterizedTest(name = "{0}, {1}")
+  @MethodSource("pairsOfDryRuns")
+  void itsDryRunReportsTheSame(ChangingCommand command, ReviewCheck check) {
+    hosts.dryRun = true;
+    aCommandIsRefusedBeforeAnyChangeUnlessItIsExempt(command, check);
+    assertThat(hosts.changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(ChangingCommand.class)
+  void withoutSuchASituationItPassesTheReview(ChangingCommand command) {
+    prepare(command);
+
+    hosts.run(command);
+
+    if (command == ChangingCommand.REBALANCE || command == ChangingCommand.REMOVE_TOPIC) {
+      assertThat(hosts.errors()).singleElement().asString().contains("no host has the role kafka");
+    } else {
+      assertThat(hosts.errors()).isEmpty();
+      assertThat(hosts.changes()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void everyCommandOfTheProgramHasItsRowsOrChangesNoCluster() {
+    assertThat(CommandLineFactory.NAMES)
+        .allMatch(name -> CHANGING.contains(name) != CHANGING_NO_CLUSTER.contains(name));
+  }
+
+  @Test
+  void aCommandThatSkipsTheReviewCannotChangeAHost() {
+    Operation careless =
+        context -> {
+          PlanContext all = new Preflight(context).preparePlanContext(Preflight.Access.CHANGE);
+          new StageRunner(context).finish(new Planner(context).plan(all));
+        };
+
+    assertThatThrownBy(() -> hosts.run.run(careless)).hasStackTraceContaining("without a review");
+    assertThat(hosts.changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMOVE_HOST", "REMOVE_DEAD_HOST", "REBUILD"})
+  void theQuestionNamesThePendingEditsOfTheOtherHosts(ChangingCommand command) {
+    hosts.run(command);
+
+    assertThat(hosts.questions)
+        .singleElement()
+        .asString()
+        .contains("file /etc/notes (color) on a, b");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMOVE_HOST", "REMOVE_DEAD_HOST", "REBUILD"})
+  void soDoesTheDryRun(ChangingCommand command) {
+    hosts.dryRun = true;
+    hosts.run(command);
+
+    assertThat(hosts.run.events(Event.Note.class))
+        .anyMatch(note -> note.text().contains("file /etc/notes (color) on a, b"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"INSTALL", "REMOVE_HOST", "REBUILD", "REBOOT"})
+  void theQuestionStatesALossWhateverElseItAsks(ChangingCommand command) {
+    hosts.keeper.losses.add("Messages will be deleted.");
+    hosts.run(command);
+
+    assertThat(hosts.questions).singleElement().asString().startsWith("Messages will be deleted.");
+  }
+}
