@@ -83,7 +83,7 @@ class ImportRulesTest {
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                ".*[.](ComponentChecks|ReviewCheck|TakeoverChecks|GatherConditions|LiveChecks)"));
+                ".*[.](ComponentChecks|ReviewCheck|TakeoverChecks|GatherConditions)"));
   }
 
   @Test

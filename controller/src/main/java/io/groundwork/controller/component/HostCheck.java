@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Refusal;
 import java.util.Map;
 
 /**
@@ -26,6 +27,11 @@ public record HostCheck(Findings findings, String host, String name) {
    */
   public void error(String seen, String why, String action) {
     add(Level.ERROR, seen, why, action);
+  }
+
+  /** Does the same with a refusal. */
+  public void error(Refusal refusal) {
+    error(refusal.what(), refusal.why(), refusal.next());
   }
 
   /**

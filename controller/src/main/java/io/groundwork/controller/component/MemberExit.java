@@ -1,5 +1,7 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.controller.report.Refusal;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +22,12 @@ public record MemberExit(
     String unit,
     String comeback) {
 
-  /**
-   * A reason not to remove a member.
-   *
-   * @param next what to do instead; empty if another member must be added first
-   */
-  public record Refusal(String why, String next) {}
+  /** The next step if the cluster is too small to do without the member. */
+  public static final String ADD_ANOTHER =
+      "First add another host with the same role and run install, then remove this one.";
+
+  /** Returns the refusal to remove a host. */
+  public static Refusal refuse(Host host, String why, String next) {
+    return new Refusal(host.name() + " cannot be removed", why, next);
+  }
 }

@@ -49,8 +49,8 @@ public final class PendingTakeovers {
         findings.add(
             refusal(
                 item.hostPhase().host(),
-                item.resource().id() + " is not possible",
-                error.substring(error.indexOf('·') + 1).strip(),
+                "the member cannot be taken over",
+                error,
                 "Fix the cause, then run the command again."));
       }
     }

@@ -6,7 +6,7 @@ import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.zookeeper.FormerMemberSettings;
-import java.util.List;
+import io.groundwork.controller.report.Refusal;
 
 /** Refuses processes that Groundwork's cannot replace, each with the steps to take. */
 record ProcessRefusals(Review review) {
@@ -120,29 +120,21 @@ record ProcessRefusals(Review review) {
               + AGAIN);
       return;
     }
-    for (String refusal : FormerMemberSettings.of(member.process()).refusals()) {
-      refuse(member, "ZooKeeper cannot be taken over", refusal);
+    for (Refusal refusal : FormerMemberSettings.of(member.process()).refusals()) {
+      review.refuse(member.host(), refusal.what(), refusal.why(), refusal.next());
     }
-  }
-
-  /**
-   * @param sentences the first says why, the others what to do
-   */
-  private void refuse(FoundMember member, String what, String sentences) {
-    List<String> parts = List.of(sentences.split("\\. ", 2));
-    review.refuse(member.host(), what, parts.get(0), parts.get(parts.size() - 1));
   }
 
   private void checkKafka(FoundMember member) {
     Violation unsupported = KafkaSettings.unsupportedIfAdopted(member.version());
-    String ofKraft = member.isKraft() ? member.kraft().refusal() : null;
+    Refusal ofKraft = member.isKraft() ? member.kraft().refusal() : null;
     if (!member.version().atLeast("2.4")) {
       refuseOldKafka(member, member.version().text());
     } else if (unsupported != null) {
       review.refuse(
           member.host(), "unknown version", unsupported.message(), "Use a newer Groundwork.");
     } else if (ofKraft != null) {
-      refuse(member, "KRaft cannot be taken over", ofKraft + "." + AGAIN);
+      review.refuse(member.host(), ofKraft.what(), ofKraft.why(), ofKraft.next() + AGAIN);
     } else if (Boolean.parseBoolean(member.properties().get(RunningProcess.MIGRATION))) {
       review.refuse(
           member.host(),

@@ -10,6 +10,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.RunScope;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
@@ -191,9 +192,12 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
       if (exit == null) {
         continue;
       }
-      MemberExit.Refusal refusal = exit.refusal();
+      Refusal refusal = exit.refusal();
       if (refusal != null) {
-        refuse(context, refusal.why(), refusal.next().isEmpty() ? next : refusal.next());
+        refuse(
+            context,
+            refusal.why(),
+            refusal.next().equals(MemberExit.ADD_ANOTHER) ? next : refusal.next());
       }
       exits.add(exit);
     }
@@ -201,7 +205,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   }
 
   private void refuse(RunContext context, String why, String next) {
-    throw context.refuse(null, host.name() + " cannot be removed", why, next);
+    throw context.refuse(MemberExit.refuse(host, why, next).failure(null));
   }
 
   /** Checks whether a unit of the host listens on a port. */

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A host that leaves its clusters while it serves. */
 final class LiveHost implements LeavingHost {
-  private static final String ANOTHER =
-      "First add another host with the same role and run install, then remove this one.";
 
   private final RunContext context;
   private final HostRemoval hostRemoval;
@@ -78,9 +76,9 @@ final class LiveHost implements LeavingHost {
       memberRemoval = MemberRemoval.of(planContext, hostRemoval.name());
     }
     hostRemoval.requireDispensable(
-        context, memberRemoval == null ? null : memberRemoval.refusal(), ANOTHER);
+        context, memberRemoval == null ? null : memberRemoval.refusal(), MemberExit.ADD_ANOTHER);
     List<MemberExit> exits =
-        hostRemoval.memberExits(context, planContext, others.planContext(), ANOTHER);
+        hostRemoval.memberExits(context, planContext, others.planContext(), MemberExit.ADD_ANOTHER);
     if (deletion != null) {
       cleanup().requireSeparateDirectories();
     }

@@ -248,7 +248,7 @@ public final class KafkaComponent implements ClusteredComponent {
 
   @Override
   public @Nullable MemberExit exit(PlanContext all, PlanContext rest, Host host) {
-    return Controllers.isCombined(host) ? CombinedControllers.exit() : null;
+    return Controllers.isCombined(host) ? CombinedControllers.exit(host) : null;
   }
 
   @Override

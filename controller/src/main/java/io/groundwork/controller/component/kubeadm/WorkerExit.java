@@ -3,10 +3,10 @@ package io.groundwork.controller.component.kubeadm;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberExit;
-import io.groundwork.controller.component.MemberExit.Refusal;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,8 @@ final class WorkerExit {
 
   private static @Nullable Refusal refusal(Host host, boolean isGone) {
     if (KubeNode.settings(host).controlPlane()) {
-      return new Refusal(
+      return MemberExit.refuse(
+          host,
           "it runs a control plane of the Kubernetes cluster, and only workers can be removed",
           "Run 'kubectl drain "
               + KubeNode.nodeName(host)
@@ -48,7 +49,8 @@ final class WorkerExit {
     List<String> roles = host.roles().stream().filter(WITH_DATA::contains).toList();
     return isGone || roles.isEmpty()
         ? null
-        : new Refusal(
+        : MemberExit.refuse(
+            host,
             "pods of " + String.join(" and ", roles) + " may have their data on it",
             "First give the role to another host: docs/kubernetes-workloads.md shows the steps.");
   }

@@ -34,14 +34,7 @@ record FormerMemberChecks(PlanContext planContext, Ensemble ensemble) {
       HostCheck check = new HostCheck(findings, member.name(), "zookeeper-takeover");
       FormerProcess process = former.process();
       if (process != null) {
-        FormerMemberSettings.of(process)
-            .refusals()
-            .forEach(
-                refusal ->
-                    check.error(
-                        "the running ZooKeeper cannot be taken over",
-                        "Groundwork does not support its configuration",
-                        refusal));
+        FormerMemberSettings.of(process).refusals().forEach(check::error);
         checkAddresses(check, member, facts);
       }
       checkList(check, member, former);

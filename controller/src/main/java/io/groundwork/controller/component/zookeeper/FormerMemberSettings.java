@@ -3,6 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties the lines that Groundwork's zoo.cfg would lack, or have with another value
  * @param servers the members' addresses by id, as in its file; empty for a standalone server
  * @param notes what the inventory leaves out or changes, each as a sentence
- * @param refusals why it cannot be taken over, each with the steps to take
+ * @param refusals why it cannot be taken over
  */
 public record FormerMemberSettings(
     int id,
@@ -31,7 +32,7 @@ public record FormerMemberSettings(
     Map<String, String> properties,
     SortedMap<Integer, String> servers,
     List<String> notes,
-    List<String> refusals) {
+    List<Refusal> refusals) {
 
   /** Reads the settings of a ZooKeeper process. */
   public static FormerMemberSettings of(FormerProcess process) {
@@ -65,7 +66,7 @@ public record FormerMemberSettings(
     private final FormerProcess process;
     private final Map<String, String> properties;
     private final List<String> notes = new ArrayList<>();
-    private final List<String> refusals = new ArrayList<>();
+    private final List<Refusal> refusals = new ArrayList<>();
 
     Reader(FormerProcess process) {
       this.process = process;
@@ -103,36 +104,36 @@ public record FormerMemberSettings(
           List.copyOf(refusals));
     }
 
+    private void refuse(String why, String edit) {
+      refusals.add(new Refusal("ZooKeeper cannot be taken over", why, edit + ROLL));
+    }
+
     private void refuseOtherEnsembles() {
       if (properties.remove("dynamicConfigFile") != null || isTrue("reconfigEnabled")) {
-        refusals.add(
-            "It keeps its members with dynamic reconfiguration. Put the server lines into zoo.cfg,"
-                + " remove dynamicConfigFile and reconfigEnabled"
-                + ROLL);
+        refuse(
+            "it keeps its members with dynamic reconfiguration",
+            "Put the server lines into zoo.cfg, remove dynamicConfigFile and reconfigEnabled");
       }
       properties.remove("reconfigEnabled");
       if (isTrue("sessionRequireClientSASLAuth") || isTrue("enforce.auth.enabled")) {
-        refusals.add(
-            "It serves only clients that log in, but Groundwork's gates read without a login."
-                + " Remove sessionRequireClientSASLAuth and enforce.auth.enabled"
-                + ROLL);
+        refuse(
+            "it serves only clients that log in, but Groundwork's gates read without a login",
+            "Remove sessionRequireClientSASLAuth and enforce.auth.enabled");
       }
       if (properties.keySet().removeIf(name -> name.matches("(weight|group)\\..*"))) {
-        refusals.add(
-            "It has weights or groups, but with Groundwork every member has one vote. Remove them"
-                + ROLL);
+        refuse(
+            "it has weights or groups, but with Groundwork every member has one vote",
+            "Remove them");
       }
       if (ServerLine.all(properties).values().stream().anyMatch(ServerLine::isObserver)) {
-        refusals.add(
-            "The ensemble has observers, but with Groundwork every member votes. Remove them from"
-                + " the server lines, or make them participants"
-                + ROLL);
+        refuse(
+            "the ensemble has observers, but with Groundwork every member votes",
+            "Remove them from the server lines, or make them participants");
       }
       properties.forEach(
           (name, value) -> {
             if (name.startsWith("server.") && ServerLine.parse(value) == null) {
-              refusals.add(
-                  name + " is not of the form ADDRESS:PORT:PORT. Give it one address" + ROLL);
+              refuse(name + " is not of the form ADDRESS:PORT:PORT", "Give it one address");
             }
           });
     }
@@ -140,7 +141,7 @@ public record FormerMemberSettings(
     private @Nullable ServerLine ownLine(@Nullable Integer id, Map<Integer, ServerLine> lines) {
       ServerLine own = id == null ? null : lines.get(id);
       if (own == null) {
-        refusals.add("Its myid is missing, or is not among the server lines. Correct it" + ROLL);
+        refuse("its myid is missing, or is not among the server lines", "Correct it");
       } else if (ServerLine.isWildcard(own.host())) {
         properties.put("quorumListenOnAllIPs", "true");
       }
@@ -161,9 +162,7 @@ public record FormerMemberSettings(
       if (own != null && own.clientPort() != null) {
         return own.clientPort();
       }
-      refusals.add(
-          "It has no clientPort without TLS, at which Groundwork asks for its state. Add one"
-              + ROLL);
+      refuse("it has no clientPort without TLS, at which Groundwork asks for its state", "Add one");
       return 0;
     }
 

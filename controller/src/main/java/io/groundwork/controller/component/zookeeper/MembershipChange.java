@@ -4,6 +4,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,10 +81,10 @@ record MembershipChange(
 
   /** Reports errors if there is no safe way to change the ensemble. */
   void check(Findings findings) {
-    MembershipSteps.Refusal refused = steps.refused();
+    Refusal refused = steps.refused();
     HostCheck check = check(findings, ensemble.queryHost());
     if (refused != null) {
-      check.error("the members cannot be changed in this way", refused.why(), refused.action());
+      check.error(refused);
       return;
     }
     examineSwitch(check);
@@ -185,8 +186,7 @@ record MembershipChange(
    */
   record MembershipSteps(List<Set<Integer>> states, @Nullable Refusal refused) {
 
-    /** Describes why there are no safe steps, and what to do. */
-    record Refusal(String why, String action) {}
+    private static final String WHAT = "the members cannot be changed in this way";
 
     /**
      * Determines the steps.
@@ -221,6 +221,7 @@ record MembershipChange(
       Set<Integer> added = minus(wanted, from);
       if (gone.size() > 1 || (!gone.isEmpty() && (interrupted || !added.isEmpty()))) {
         return new Refusal(
+            WHAT,
             "with a direct change from members "
                 + from
                 + " to "
@@ -234,6 +235,7 @@ record MembershipChange(
       }
       return from.size() == 1 && !added.isEmpty()
           ? new Refusal(
+              WHAT,
               "a standalone server ("
                   + from
                   + ") cannot become an ensemble of "
@@ -269,7 +271,7 @@ record MembershipChange(
     }
 
     private static MembershipSteps refuse(String why, String action) {
-      return new MembershipSteps(List.of(), new Refusal(why, action));
+      return new MembershipSteps(List.of(), new Refusal(WHAT, why, action));
     }
 
     private static int distance(Set<Integer> a, Set<Integer> b) {

@@ -2,17 +2,16 @@ package io.groundwork.controller.component.kubeadm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks which workers may leave the cluster. */
 class WorkerExitTest {
   private final PlanContextBuilder cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");
 
-  private MemberExit.@Nullable Refusal refusal(boolean isGone) {
+  private Refusal refusal(boolean isGone) {
     Host worker = cluster.inventory().hosts().get("node2");
     KubernetesCluster rest =
         KubernetesCluster.of(cluster.planContextWithout("node2")).orElseThrow();
@@ -23,7 +22,7 @@ class WorkerExitTest {
   @Test
   void aNodeWithTheDataOfPodsStays() {
     assertThat(refusal(false))
-        .extracting(MemberExit.Refusal::why)
+        .extracting(Refusal::why)
         .isEqualTo("pods of kubernetes-kafka may have their data on it");
     assertThat(refusal(true)).isNull();
     cluster.set("/hosts/node2/roles", "[kubeadm]");

@@ -62,7 +62,7 @@ class MembershipStepsTest {
     MembershipSteps steps = stepsTo(wanted, List.of(list));
     assertThat(steps.states()).isEmpty();
     assertThat(steps.refused()).isNotNull();
-    return steps.refused().why() + " " + steps.refused().action();
+    return steps.refused().why() + " " + steps.refused().next();
   }
 
   /** Checks the invariant by trying every pair of majorities of two consecutive lists. */

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +32,10 @@ public record CombinedControllers(PlanContext planContext, Controllers controlle
   }
 
   /** Returns the refusal to remove a broker that is a controller, too. */
-  public static MemberExit exit() {
+  public static MemberExit exit(Host host) {
     return new MemberExit(
         Broker.NAME,
-        FixedVoters.removal("its broker is a controller, too"),
+        FixedVoters.removal(host, "its broker is a controller, too"),
         List.of(),
         List.of(),
         "",

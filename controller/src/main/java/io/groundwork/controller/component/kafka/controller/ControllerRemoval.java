@@ -3,12 +3,12 @@ package io.groundwork.controller.component.kafka.controller;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberExit;
-import io.groundwork.controller.component.MemberExit.Refusal;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.List;
@@ -58,17 +58,19 @@ public record ControllerRemoval(Host host, Controllers rest, int id) {
   private @Nullable Refusal refusal() {
     if (rest.isFixed()) {
       return FixedVoters.removal(
+          host,
           rest.isStatic()
               ? "its controller has a static vote"
               : "other controllers share their process with a broker");
     }
     return rest.all().size() < LEAST
-        ? new Refusal(
+        ? MemberExit.refuse(
+            host,
             "only "
                 + rest.all().size()
                 + " controllers would remain, but the cluster needs at least three to tolerate a"
                 + " failure",
-            "")
+            MemberExit.ADD_ANOTHER)
         : null;
   }
 

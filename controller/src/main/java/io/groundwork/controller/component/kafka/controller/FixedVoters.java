@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.MemberExit.Refusal;
+import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -9,6 +9,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,9 @@ import java.util.Set;
 record FixedVoters(Host host) {
 
   /** Returns the refusal to remove such a controller. */
-  static Refusal removal(String why) {
-    return new Refusal(
+  static Refusal removal(Host host, String why) {
+    return MemberExit.refuse(
+        host,
         why + ", and Groundwork cannot change the voters of such a cluster",
         "Nothing was changed. Keep the host. To replace its machine, run groundwork rebuild.");
   }

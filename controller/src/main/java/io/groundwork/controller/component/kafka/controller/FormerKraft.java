@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,22 +43,29 @@ public record FormerKraft(FormerProcess process, Version version) {
     return !process.properties().getOrDefault(ROLES, "").isBlank();
   }
 
-  /** Returns why it cannot be taken over, and the step to take; null if it can. */
-  public @Nullable String refusal() {
+  /** Returns why it cannot be taken over; null if it can. */
+  public @Nullable Refusal refusal() {
     if (!version.atLeast("3.3")) {
-      return "Kafka "
-          + version
-          + " without ZooKeeper is a preview. Upgrade it to 3.3 or later by hand; a cluster of 2.8 cannot be upgraded";
+      return refuse(
+          "Kafka " + version + " without ZooKeeper is a preview",
+          "Upgrade it to 3.3 or later by hand; a cluster of 2.8 cannot be upgraded.");
     }
     if (process.isController()
         && Boolean.parseBoolean(process.properties().get(RunningProcess.MIGRATION))) {
-      return "its migration from ZooKeeper has not ended. End it, or go back to ZooKeeper";
+      return refuse(
+          "its migration from ZooKeeper has not ended", "End it, or go back to ZooKeeper.");
     }
     return process.isController() && listener() == null
-        ? "its listeners have no "
-            + ControllerListener.name(process.properties())
-            + " with a fixed port. Give it one, and restart it"
+        ? refuse(
+            "its listeners have no "
+                + ControllerListener.name(process.properties())
+                + " with a fixed port",
+            "Give it one, and restart it.")
         : null;
+  }
+
+  private static Refusal refuse(String why, String next) {
+    return new Refusal("KRaft cannot be taken over", why, next);
   }
 
   /** Returns the voters that its file names, as ID@HOST:PORT; none for a dynamic quorum. */

@@ -51,8 +51,8 @@ class FormerKraftTest {
 
   @Test
   void aPreviewAndAnUnfinishedMigrationAreRefused() {
-    assertThat(former("3.2.3", "").refusal()).contains("Upgrade it to 3.3");
-    assertThat(former("3.9.2", "zookeeper.metadata.migration.enable=true").refusal())
+    assertThat(former("3.2.3", "").refusal().next()).contains("Upgrade it to 3.3");
+    assertThat(former("3.9.2", "zookeeper.metadata.migration.enable=true").refusal().why())
         .contains("migration from ZooKeeper has not ended");
   }
 }
