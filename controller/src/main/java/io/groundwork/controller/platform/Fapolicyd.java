@@ -2,13 +2,19 @@ package io.groundwork.controller.platform;
 
 /** The advice for hosts on which fapolicyd allows only the files of packages. */
 public final class Fapolicyd {
-  /** The number puts the rules before fapolicyd's own ones that deny libraries and programs. */
-  public static final String NEXT_STEP =
-      "Allow Groundwork's directories: write the line 'allow perm=any all : dir=DIRECTORY/' to"
-          + " /etc/fapolicyd/rules.d/35-groundwork.rules for each of /var/lib/groundwork,"
-          + " the directories in /opt (jdk, kafka, zookeeper, groundwork, …) and in"
-          + " /var/cache (kafka, kafka-controller, zookeeper). Then run: fagenrules --load &&"
-          + " systemctl restart fapolicyd";
-
   private Fapolicyd() {}
+
+  /**
+   * Returns the advice. The number of the file puts its rules before fapolicyd's own ones that deny
+   * libraries and programs.
+   *
+   * @param services names the directories in /var/cache
+   */
+  public static String nextStep(String services) {
+    return "Allow Groundwork's directories: write the line 'allow perm=any all : dir=DIRECTORY/' to"
+        + " /etc/fapolicyd/rules.d/35-groundwork.rules for each of /var/lib/groundwork,"
+        + " the directories in /opt (jdk, groundwork, each program) and in /var/cache ("
+        + services
+        + "). Then run: fagenrules --load && systemctl restart fapolicyd";
+  }
 }

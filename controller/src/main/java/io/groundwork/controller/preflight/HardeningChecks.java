@@ -3,6 +3,7 @@ package io.groundwork.controller.preflight;
 import io.groundwork.agent.condition.Condition.Hardening;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.platform.Fapolicyd;
 import io.groundwork.inventory.Host;
 
@@ -17,7 +18,7 @@ final class HardeningChecks {
               "fapolicyd is running",
               "unless its rules allow them, it blocks programs, libraries and jars that no package"
                   + " has installed",
-              Fapolicyd.NEXT_STEP);
+              Fapolicyd.nextStep(String.join(", ", MemberComponent.NAMES)));
     }
     if (!hardening.sudoInputLog().isEmpty()) {
       new HostCheck(findings, host.name(), "sudo-log")

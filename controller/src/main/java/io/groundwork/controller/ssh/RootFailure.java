@@ -71,7 +71,7 @@ final class RootFailure extends SessionException {
           "agent did not start",
           "fapolicyd runs on the node, and blocks programs that no package has installed"
               + quoted("", log.replace(BootstrapScripts.FAPOLICYD, "")),
-          Fapolicyd.NEXT_STEP);
+          Fapolicyd.nextStep("one for each role"));
     }
     if (exit != null && exit == CANNOT_EXECUTE && text.contains("env: permission denied")) {
       return of(sshTarget, "agent cannot be run", "root's shell cannot run programs", NEXT_NOEXEC);

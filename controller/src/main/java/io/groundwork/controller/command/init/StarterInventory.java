@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
@@ -22,7 +23,11 @@ import java.util.stream.Collectors;
 /** Writes an inventory for named machines and roles, which can be installed as it is. */
 public final class StarterInventory {
   /** Roles of which a cluster has one or three members, however many machines there are. */
-  private static final List<String> QUORUMS = List.of("kafka-controller", "zookeeper");
+  private static final List<String> QUORUMS =
+      MemberComponent.ALL.stream()
+          .filter(MemberComponent::isQuorum)
+          .map(each -> each.schema().name())
+          .toList();
 
   private final Map<String, ComponentSchema> schemas = new LinkedHashMap<>();
   private final SettingTypes settingTypes = new SettingTypes();

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.hosts;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,6 @@ final class Needrestart {
   /** The last file wins, and others may assign the whole table. */
   static final String PATH = DIRECTORY + "/zz-groundwork.conf";
 
-  /** Exempt on every host, since a member may run on after its role is removed. */
-  private static final List<String> MEMBERS =
-      List.of("kafka", "kafka-controller", "zookeeper", "groundwork-former-.+");
-
   private static final List<String> KUBERNETES = List.of("kubelet", "containerd", "cri-docker");
 
   private Needrestart() {}
@@ -32,7 +29,9 @@ final class Needrestart {
     if (!facts.files().containsKey(DIRECTORY)) {
       return Optional.empty();
     }
-    List<String> services = new ArrayList<>(MEMBERS);
+    // Exempt on every host, since a member may run on after its role is removed.
+    List<String> services = new ArrayList<>(MemberComponent.NAMES);
+    services.add("groundwork-former-.+");
     if (host.has("kubeadm")) {
       services.addAll(KUBERNETES);
     }

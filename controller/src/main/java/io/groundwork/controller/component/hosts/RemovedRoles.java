@@ -3,6 +3,7 @@ package io.groundwork.controller.component.hosts;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
@@ -17,14 +18,12 @@ import java.util.stream.Stream;
  * still needs them is checked by its own component, if the inventory has it.
  */
 final class RemovedRoles {
-  private static final List<String> ROLES = List.of("kafka", "kafka-controller", "zookeeper");
-
   private RemovedRoles() {}
 
   /** Returns the paths on every host whose state is needed. */
   static List<String> evidence() {
     return Stream.concat(
-            ROLES.stream().map(role -> ServiceStartRecord.path(unit(role))),
+            MemberComponent.NAMES.stream().map(role -> ServiceStartRecord.path(unit(role))),
             FormerEnsemble.evidence().stream())
         .toList();
   }
@@ -33,7 +32,7 @@ final class RemovedRoles {
     List<Host> left = FormerEnsemble.of(planContext).members();
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
-      for (String role : ROLES) {
+      for (String role : MemberComponent.NAMES) {
         boolean runs = facts.listeners().stream().anyMatch(each -> each.unit().equals(unit(role)));
         if (runs
             && !host.has(role)

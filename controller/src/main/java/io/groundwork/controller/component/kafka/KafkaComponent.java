@@ -5,13 +5,13 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
-import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
@@ -53,6 +53,7 @@ import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -67,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
-public final class KafkaComponent implements ClusteredComponent {
+public final class KafkaComponent implements MemberComponent {
   private static final Function<Inventory, String> QUERY_HOST =
       inventory -> Brokers.queryHost(inventory.with(Broker.NAME));
 
@@ -86,6 +87,27 @@ public final class KafkaComponent implements ClusteredComponent {
   @Override
   public String cluster(Inventory inventory) {
     return KafkaTransitions.cluster(inventory);
+  }
+
+  @Override
+  public boolean isQuorum() {
+    return false;
+  }
+
+  @Override
+  public String keyLine() {
+    return "/etc/kafka/server.properties#ssl.keystore.location=";
+  }
+
+  @Override
+  public Metrics metrics(Host host) {
+    int port = MetricsSettings.of(host).kafkaPort();
+    return new Metrics(port, "kafka_port", "kafka_replicamanager_partitioncount", true);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return BrokerPanels.ALL;
   }
 
   @Override

@@ -4,12 +4,12 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
-import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
@@ -42,6 +42,7 @@ import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -56,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs the controllers of a Kafka cluster without ZooKeeper. */
 @AutoService(Component.class)
-public final class KafkaControllerComponent implements ClusteredComponent {
+public final class KafkaControllerComponent implements MemberComponent {
 
   @Override
   public ComponentSchema schema() {
@@ -73,6 +74,28 @@ public final class KafkaControllerComponent implements ClusteredComponent {
   @Override
   public String cluster(Inventory inventory) {
     return KafkaTransitions.cluster(inventory);
+  }
+
+  @Override
+  public boolean isQuorum() {
+    return true;
+  }
+
+  @Override
+  public String keyLine() {
+    return "/etc/kafka-controller/controller.properties#ssl.keystore.location=";
+  }
+
+  @Override
+  public Metrics metrics(Host host) {
+    int port = MetricsSettings.of(host).controllerPort();
+    return new Metrics(
+        port, "controller_port", "kafka_kafkacontroller_activecontrollercount", true);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of();
   }
 
   @Override

@@ -26,9 +26,7 @@ public record JmxAgent(ProgramFile jar, String service, int port) {
   }
 
   static ProgramFile jar(PlanContext planContext, Host host) {
-    ArchiveFile file =
-        planContext.archive(
-            host.settings(MetricsEndpoint.NAME, MetricsSettings.class).jmxAgent().file());
+    ArchiveFile file = planContext.archive(MetricsSettings.of(host).jmxAgent().file());
     String version = file.digest().substring(0, Math.min(SHORT, file.digest().length()));
     return new ProgramFile(
         "/opt/jmx-agent/" + version,

@@ -45,19 +45,26 @@ public final class MetricsComponent implements Component {
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
     settings.check(
         h -> SettingRules.digests(jar(h).sha512(), jar(h).sha256()), "jmx_agent", "file");
-    for (String key : List.of("zookeeper_port", "controller_port", "kafka_port")) {
-      settings.check(host -> conflict(inventory, host, key), key);
-    }
+    inventory.with(NAME).stream()
+        .flatMap(host -> MetricsEndpoint.all(host).stream())
+        .map(endpoint -> endpoint.metrics().setting())
+        .distinct()
+        .forEach(key -> settings.check(host -> conflict(inventory, host, key), key));
   }
 
   private static @Nullable Violation conflict(Inventory inventory, Host host, String setting) {
     List<MetricsEndpoint> endpoints = MetricsEndpoint.all(host);
     for (MetricsEndpoint endpoint : endpoints) {
-      if (endpoint.setting().equals(setting)) {
+      if (endpoint.metrics().setting().equals(setting)) {
         return endpoints.stream()
-            .filter(other -> other != endpoint && other.port() == endpoint.port())
+            .filter(
+                other ->
+                    !other.component().equals(endpoint.component())
+                        && other.port() == endpoint.port())
             .findFirst()
-            .map(other -> new Violation("the same port as " + other.setting(), "another port"))
+            .map(
+                other ->
+                    new Violation("the same port as " + other.metrics().setting(), "another port"))
             .orElseGet(() -> PortConflict.check(inventory, host, NAME, endpoint.port()));
       }
     }
@@ -65,11 +72,11 @@ public final class MetricsComponent implements Component {
   }
 
   private static AgentJar jar(Host host) {
-    return host.settings(NAME, MetricsSettings.class).jmxAgent();
+    return MetricsSettings.of(host).jmxAgent();
   }
 
   private static boolean needsAgent(Host host) {
-    return MetricsEndpoint.all(host).stream().anyMatch(MetricsEndpoint::needsAgent);
+    return MetricsEndpoint.all(host).stream().anyMatch(each -> each.metrics().needsAgent());
   }
 
   @Override
@@ -106,7 +113,8 @@ public final class MetricsComponent implements Component {
             findings,
             host.name(),
             planContext.facts(host),
-            List.of(new PlannedPort(endpoint.port(), NAME + "." + endpoint.setting(), "")),
+            List.of(
+                new PlannedPort(endpoint.port(), NAME + "." + endpoint.metrics().setting(), "")),
             endpoint.component() + ".service");
       }
       if (needsAgent(host)) {

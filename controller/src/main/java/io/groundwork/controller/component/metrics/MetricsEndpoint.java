@@ -2,6 +2,8 @@ package io.groundwork.controller.component.metrics;
 
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.MemberComponent.Metrics;
 import io.groundwork.controller.component.MetricServed;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -12,11 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A port on which a service serves metrics for Prometheus.
  *
  * @param component whose metrics are served
- * @param setting that defines the port
  */
-public record MetricsEndpoint(Host host, String component, int port, String setting) {
+public record MetricsEndpoint(Host host, String component, Metrics metrics) {
   static final String NAME = "metrics";
-  private static final String ZOOKEEPER = "zookeeper";
 
   /** Returns the endpoint of a component on a host; null if its metrics are not wanted there. */
   public static @Nullable MetricsEndpoint of(Host host, String component) {
@@ -26,20 +26,19 @@ public record MetricsEndpoint(Host host, String component, int port, String sett
   /** Returns the endpoints of a host. */
   static List<MetricsEndpoint> all(Host host) {
     List<MetricsEndpoint> all = new ArrayList<>();
-    if (host.has(NAME)) {
-      MetricsSettings settings = host.settings(NAME, MetricsSettings.class);
-      add(all, host, ZOOKEEPER, settings.zookeeperPort(), "zookeeper_port");
-      add(all, host, "kafka-controller", settings.controllerPort(), "controller_port");
-      add(all, host, "kafka", settings.kafkaPort(), "kafka_port");
+    for (MemberComponent member : MemberComponent.ALL) {
+      String name = member.schema().name();
+      Metrics metrics = host.has(NAME) && host.has(name) ? member.metrics(host) : null;
+      if (metrics != null) {
+        all.add(0, new MetricsEndpoint(host, name, metrics));
+      }
     }
     return all;
   }
 
-  private static void add(
-      List<MetricsEndpoint> all, Host host, String component, int port, String setting) {
-    if (host.has(component)) {
-      all.add(new MetricsEndpoint(host, component, port, setting));
-    }
+  /** Returns the port's number. */
+  public int port() {
+    return metrics.port();
   }
 
   /** Returns what a Kafka service needs on a host, including the agent that its JVM starts. */
@@ -51,23 +50,9 @@ public record MetricsEndpoint(Host host, String component, int port, String sett
     return needs;
   }
 
-  /** Returns a metric that every version of the service has. */
-  private static String metric(String component) {
-    return switch (component) {
-      case "kafka" -> "kafka_replicamanager_partitioncount";
-      case "kafka-controller" -> "kafka_kafkacontroller_activecontrollercount";
-      default -> "znode_count";
-    };
-  }
-
-  /** Returns whether the JMX agent serves the metrics, and not the service itself. */
-  boolean needsAgent() {
-    return !component.equals(ZOOKEEPER);
-  }
-
   /** Returns host:port, as Prometheus needs it. */
   String address() {
-    return IpAddresses.endpoint(host.address(), port);
+    return IpAddresses.endpoint(host.address(), port());
   }
 
   /**
@@ -80,7 +65,12 @@ public record MetricsEndpoint(Host host, String component, int port, String sett
     if (endpoint != null) {
       gates.add(
           new MetricServed(
-              component, host, component + ".service", endpoint.port(), metric(component), ""));
+              component,
+              host,
+              component + ".service",
+              endpoint.port(),
+              endpoint.metrics().metric(),
+              ""));
     }
   }
 }

@@ -1,10 +1,11 @@
 package io.groundwork.controller.component.metrics;
 
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Setting;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of metrics in the inventory. */
-record MetricsSettings(
+public record MetricsSettings(
     @Setting(
             doc = "Prometheus' JMX agent for Kafka: jmx_prometheus_javaagent, 1.0 or later.",
             required = true)
@@ -14,8 +15,13 @@ record MetricsSettings(
     @Setting(doc = "Port for the metrics of a ZooKeeper member.", value = "7070")
         int zookeeperPort) {
 
+  /** Returns the settings of a host that has them. */
+  public static MetricsSettings of(Host host) {
+    return host.settings(MetricsEndpoint.NAME, MetricsSettings.class);
+  }
+
   /** The jar of the agent. */
-  record AgentJar(
+  public record AgentJar(
       @Setting(doc = "The jar: a path, or a file: or https: URL.", required = true) String file,
       @Setting(doc = "SHA-512 of the jar, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the jar, in hex.") @Nullable String sha256) {}

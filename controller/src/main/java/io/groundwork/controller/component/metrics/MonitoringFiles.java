@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.metrics;
 
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.MemberComponent.Panel;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.nodeexporter.NodeExporterComponent;
 import io.groundwork.inventory.Host;
@@ -19,14 +21,6 @@ public record MonitoringFiles(String cluster, List<Target> targets) {
 
   /** An endpoint with its labels. */
   public record Target(String job, String host, String address) {}
-
-  /**
-   * A graph on the dashboard.
-   *
-   * @param unit Grafana's name of the unit
-   * @param query for Prometheus; {@code $c} stands for the selection of the cluster
-   */
-  public record Panel(String title, String unit, String query, String legend) {}
 
   /** Collects the endpoints of all hosts. */
   public static MonitoringFiles of(Inventory inventory) {
@@ -55,27 +49,9 @@ public record MonitoringFiles(String cluster, List<Target> targets) {
   public List<Panel> panels() {
     List<Panel> panels = new ArrayList<>();
     panels.add(new Panel("Endpoints that answer", "short", "sum by (job) (up{$c})", "{{job}}"));
-    if (has("kafka")) {
-      panels.addAll(
-          List.of(
-              perHost("Messages in per second", "short", "rate(kafka_messagesin_total{$c}[5m])"),
-              perHost("Bytes in", "Bps", "rate(kafka_bytesin_total{$c}[5m])"),
-              perHost("Bytes out", "Bps", "rate(kafka_bytesout_total{$c}[5m])"),
-              perHost(
-                  "Partitions that lack a replica",
-                  "short",
-                  "kafka_replicamanager_underreplicatedpartitions{$c}"),
-              new Panel(
-                  "Slowest 1 % of requests",
-                  "ms", "max by (request) (kafka_request_p99_milliseconds{$c})", "{{request}}"),
-              perHost(
-                  "Idle request handlers", "percentunit", "kafka_request_handlers_idle_ratio{$c}"),
-              new Panel(
-                  "Heap", "bytes", "jvm_memory_used_bytes{$c,area=\"heap\"}", "{{host}} {{job}}")));
-    }
-    if (has("zookeeper")) {
-      panels.add(perHost("ZooKeeper: waiting requests", "short", "outstanding_requests{$c}"));
-    }
+    MemberComponent.ALL.stream()
+        .filter(member -> has(member.schema().name()))
+        .forEach(member -> panels.addAll(member.panels()));
     if (has(NODE)) {
       panels.add(
           new Panel(
@@ -85,16 +61,12 @@ public record MonitoringFiles(String cluster, List<Target> targets) {
                   + " node_filesystem_size_bytes",
               "{{host}} {{mountpoint}}"));
       panels.add(
-          perHost(
+          new Panel(
               "CPU in use",
               "percentunit",
               "1 - avg by (host) (rate(node_cpu_seconds_total{$c,mode=\"idle\"}[5m]))"));
     }
     return panels;
-  }
-
-  private static Panel perHost(String title, String unit, String query) {
-    return new Panel(title, unit, query, "{{host}}");
   }
 
   /** Returns the content of each file by its name. */

@@ -2,25 +2,35 @@ package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Finds the services that have keys, and those that were started with them. */
 final class EncryptedServices {
   static final String BROKER = "kafka";
-  static final String CONTROLLER = "kafka-controller";
-  static final String ZOOKEEPER = "zookeeper";
+
+  /** The line that names the key, for each service that gets one. */
+  private static final Map<String, String> KEY_LINES = new TreeMap<>();
+
+  static {
+    for (MemberComponent member : MemberComponent.ALL) {
+      KEY_LINES.compute(member.schema().name(), (name, none) -> member.keyLine());
+    }
+  }
 
   private EncryptedServices() {}
 
   /** Returns the services of a host that get keys. */
   static List<String> of(Host host) {
     return host.has(SecuritySettings.NAME)
-        ? Stream.of(BROKER, CONTROLLER, ZOOKEEPER).filter(host::has).toList()
+        ? KEY_LINES.keySet().stream().filter(host::has).toList()
         : List.of();
   }
 
@@ -37,17 +47,13 @@ final class EncryptedServices {
 
   /** Returns the evidence that a service was last started with encrypted connections. */
   static String evidence(String service) {
-    String line =
-        switch (service) {
-          case BROKER -> "/etc/kafka/server.properties#ssl.keystore.location=";
-          case CONTROLLER -> "/etc/kafka-controller/controller.properties#ssl.keystore.location=";
-          default -> "/etc/zookeeper/zoo.cfg#ssl.keyStore.location=";
-        };
+    String line = Objects.requireNonNull(KEY_LINES.get(service));
     return ServiceStartRecord.copyPath(service + ".service", line);
   }
 
   private static boolean isEncrypted(Facts facts, String service) {
     FileFact started = facts.files().get(evidence(service));
-    return started != null && started.content().startsWith("ssl.");
+    String start = evidence(service).split("#", 2)[1];
+    return started != null && started.content().startsWith(start);
   }
 }

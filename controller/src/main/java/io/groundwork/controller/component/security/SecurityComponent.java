@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class SecurityComponent implements Component {
   private static final String NAME = SecuritySettings.NAME;
   private static final String BROKER = EncryptedServices.BROKER;
-  private static final String CONTROLLER = EncryptedServices.CONTROLLER;
-  private static final String ZOOKEEPER = EncryptedServices.ZOOKEEPER;
+  private static final String CONTROLLER = "kafka-controller";
+  private static final String ZOOKEEPER = "zookeeper";
 
   /** A port that a service on a host uses. */
   private record EncryptedPort(String service, String setting, int port, boolean forClients) {}
@@ -101,11 +101,11 @@ public final class SecurityComponent implements Component {
         new HostRequirements()
             .ports(required)
             .fixes(List.of(CertificateExpiry.RENEWED, ClusterKeys.CHECK));
-    for (EncryptedPort port : ports(host)) {
-      HostIdentity identity = new HostIdentity(port.service());
+    for (String service : EncryptedServices.of(host)) {
+      HostIdentity identity = new HostIdentity(service);
       requirements
-          .evidence(List.of(EncryptedServices.evidence(port.service()), identity.startedWith()))
-          .evidence(List.of(StartedKeys.evidence(port.service())))
+          .evidence(List.of(EncryptedServices.evidence(service), identity.startedWith()))
+          .evidence(List.of(StartedKeys.evidence(service)))
           .evidence(RetiredKeys.EVIDENCE)
           .evidence(CertificateExpiry.evidence(identity));
     }

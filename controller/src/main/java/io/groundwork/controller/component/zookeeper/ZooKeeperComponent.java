@@ -5,12 +5,12 @@ import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.takeover.TakeoverTarget.Role;
 import io.groundwork.controller.component.ArchiveSpec;
-import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
@@ -21,6 +21,7 @@ import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.UnitSandbox;
+import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs ZooKeeper: a standalone server for one member, an ensemble for more. */
 @AutoService(Component.class)
-public final class ZooKeeperComponent implements ClusteredComponent {
+public final class ZooKeeperComponent implements MemberComponent {
 
   @Override
   public ComponentSchema schema() {
@@ -45,6 +46,27 @@ public final class ZooKeeperComponent implements ClusteredComponent {
   @Override
   public String cluster(Inventory inventory) {
     return ZooKeeper.NAME;
+  }
+
+  @Override
+  public boolean isQuorum() {
+    return true;
+  }
+
+  @Override
+  public String keyLine() {
+    return "/etc/zookeeper/zoo.cfg#ssl.keyStore.location=";
+  }
+
+  @Override
+  public Metrics metrics(Host host) {
+    int port = MetricsSettings.of(host).zookeeperPort();
+    return new Metrics(port, "zookeeper_port", "znode_count", false);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of(new Panel("ZooKeeper: waiting requests", "short", "outstanding_requests{$c}"));
   }
 
   @Override

@@ -1,0 +1,60 @@
+package io.groundwork.controller.component;
+
+import io.groundwork.inventory.Host;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A component whose members run as the unit NAME.service. Encryption, metrics and the care of hosts
+ * ask it what it is. No method has a default, so that a new service cannot be forgotten.
+ */
+public interface MemberComponent extends ClusteredComponent {
+  /** All of them in the order of their names, only for what this interface declares. */
+  List<MemberComponent> ALL =
+      ServiceLoader.load(Component.class).stream()
+          .filter(each -> MemberComponent.class.isAssignableFrom(each.type()))
+          .map(each -> (MemberComponent) each.get())
+          .sorted(Comparator.comparing(each -> each.schema().name()))
+          .toList();
+
+  /** Their names. */
+  List<String> NAMES = ALL.stream().map(each -> each.schema().name()).toList();
+
+  /** Checks whether a cluster has one or three members, however many machines there are. */
+  boolean isQuorum();
+
+  /** Returns FILE#START of the line that names the service's key; null if it gets no keys. */
+  @Nullable String keyLine();
+
+  /**
+   * Returns how the service serves its metrics on a host that wants metrics; null if not at all.
+   */
+  @Nullable Metrics metrics(Host host);
+
+  /** Returns its graphs on the dashboard. */
+  List<Panel> panels();
+
+  /**
+   * A port for Prometheus.
+   *
+   * @param setting the key below metrics that defines the port
+   * @param metric one that every version of the service has
+   * @param needsAgent whether the JMX agent serves the metrics, and not the service itself
+   */
+  record Metrics(int port, String setting, String metric, boolean needsAgent) {}
+
+  /**
+   * A graph on the dashboard.
+   *
+   * @param unit Grafana's name of the unit
+   * @param query for Prometheus; {@code $c} stands for the selection of the cluster
+   */
+  record Panel(String title, String unit, String query, String legend) {
+    /** Creates a graph with one line for each host. */
+    public Panel(String title, String unit, String query) {
+      this(title, unit, query, "{{host}}");
+    }
+  }
+}
