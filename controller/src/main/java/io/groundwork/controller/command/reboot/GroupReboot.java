@@ -12,6 +12,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
+import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.DrainRunner;
 import io.groundwork.controller.engine.HostExecutor;

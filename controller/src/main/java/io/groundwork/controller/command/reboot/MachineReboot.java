@@ -9,6 +9,7 @@ import io.groundwork.controller.command.reboot.RebootRecord.Stage;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
+import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.reboot;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Planner;

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reboot;
 
 import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.RestartGroup;
 import io.groundwork.controller.engine.RunContext;

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.reboot;
+package io.groundwork.controller.engine;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
@@ -9,21 +9,11 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.GateRunner;
-import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
-import io.groundwork.controller.engine.PlanEffects;
-import io.groundwork.controller.engine.Planner;
-import io.groundwork.controller.engine.ResourceApplier;
-import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.RunInputs;
-import io.groundwork.controller.engine.ServicePhases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,15 +22,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Stops and starts the services of the clusters on some hosts, each with its gates. */
-final class ClusterServices {
+/**
+ * Stops and starts the services of the clusters on some hosts, each with its gates: for stop and
+ * reboot.
+ */
+public final class ClusterServices {
   private final RunContext context;
   private final PlanContext planContext;
   private final PhaseList install;
   private final List<Phase> phases;
   private final GateRunner gateRunner;
 
-  ClusterServices(RunContext context, PlanContext planContext) {
+  public ClusterServices(RunContext context, PlanContext planContext) {
     RunInputs inputs = context.runInputs();
     this.context = context;
     this.planContext = planContext;
@@ -55,39 +48,44 @@ final class ClusterServices {
     this.gateRunner = context.gateRunner(install);
   }
 
-  PlanContext planContext() {
+  public PlanContext planContext() {
     return planContext;
   }
 
-  GateRunner gateRunner() {
+  public GateRunner gateRunner() {
     return gateRunner;
   }
 
   /** Returns all phases of an install. */
-  List<Phase> installPhases() {
+  public List<Phase> installPhases() {
     return install.phases();
   }
 
   /** Returns the phases that start the services, in the order of their start. */
-  List<Phase> phases() {
+  public List<Phase> phases() {
     return phases;
   }
 
-  static RollingRestartPolicy policy(Phase phase) {
+  public static RollingRestartPolicy policy(Phase phase) {
     return Objects.requireNonNull(phase.rollingRestartPolicy());
   }
 
   /** Returns those of the hosts that have the service of the phase. */
-  static Set<String> members(Phase phase, Collection<String> hosts) {
+  public static Set<String> members(Phase phase, Collection<String> hosts) {
     Set<String> members = new TreeSet<>(hosts);
     members.retainAll(phase.resourcesByHost().keySet());
     return members;
   }
 
+  /** Plans the stop of the services on these hosts. Those that run have drift. */
+  public ClusterPlan planStop(Collection<String> hosts) {
+    return observe(hosts, service -> new ServiceStopped(service.unit()));
+  }
+
   /** Returns the components whose service does not run, for each of these hosts that has one. */
-  Map<String, List<String>> stopped(Collection<String> hosts) {
+  public Map<String, List<String>> stopped(Collection<String> hosts) {
     Map<String, List<String>> stopped = new TreeMap<>();
-    observe(hosts, service -> new ServiceStopped(service.unit()))
+    planStop(hosts)
         .itemsByHost()
         .forEach(
             (host, items) ->
@@ -100,7 +98,7 @@ final class ClusterServices {
   }
 
   /** Waits until every cluster can do without these hosts. */
-  void awaitStopGates(Set<String> hosts) {
+  public void awaitStopGates(Set<String> hosts) {
     gateRunner.requireOpen(
         running(hosts).stream().flatMap(phase -> stopGates(phase, hosts).stream()).toList());
   }
@@ -109,20 +107,33 @@ final class ClusterServices {
    * Stops the services, after the steps of a restart. Their gates are checked again, because time
    * has passed.
    */
-  void stop(Set<String> hosts) {
+  public void stop(Set<String> hosts) {
     for (Phase phase : running(hosts)) {
       Set<String> members = members(phase, hosts);
       if (members.size() == 1) {
         gateRunner.run(policy(phase).stepsBetweenRestarts(members.iterator().next()));
       }
       gateRunner.requireOpen(stopGates(phase, hosts));
-      apply(phase, members, "Stop", service -> new ServiceStopped(service.unit()));
-      gateRunner.requireOpen(component(phase).stoppedGates(planContext, members));
+      stop(phase.component(), List.of(members));
     }
   }
 
+  /**
+   * Stops the members of one service, group after group, and waits until the cluster has noticed.
+   */
+  public void stop(String component, List<? extends Collection<String>> groups) {
+    Phase phase =
+        phases.stream().filter(each -> each.component().equals(component)).findAny().orElseThrow();
+    Set<String> all = new TreeSet<>();
+    for (Collection<String> group : groups) {
+      apply(phase, group, "Stop", service -> new ServiceStopped(service.unit()));
+      all.addAll(group);
+    }
+    gateRunner.requireOpen(component(phase).stoppedGates(planContext, all));
+  }
+
   /** Keeps the services from starting at the next boot, before the machine has been checked. */
-  void disable(String host) {
+  public void disable(String host) {
     for (Phase phase : phases) {
       Set<String> members = members(phase, Set.of(host));
       apply(phase, members, "Hold at boot", service -> new ServiceDisabled(service.unit()));
@@ -130,14 +141,14 @@ final class ClusterServices {
   }
 
   /** Refuses to go on if a service would start without its data. */
-  void requireData(Set<String> hosts) {
+  public void requireData(Set<String> hosts) {
     context.stopAtError(
         new PlanEffects(observe(hosts, service -> service), context.sessionPool(), Map.of())
             .membersWithoutData());
   }
 
   /** Enables and starts the service of a component, if it has one. */
-  void start(String component, Set<String> hosts) {
+  public void start(String component, Set<String> hosts) {
     for (Phase phase : phases) {
       if (phase.component().equals(component)) {
         Set<String> members = members(phase, hosts);
@@ -170,7 +181,8 @@ final class ClusterServices {
     return own.isEmpty() ? component(phase).stopGates(planContext, members) : own;
   }
 
-  private ClusteredComponent component(Phase phase) {
+  /** Returns the component of a service. */
+  public ClusteredComponent component(Phase phase) {
     return (ClusteredComponent)
         Objects.requireNonNull(context.runInputs().components().get(phase.component()));
   }
@@ -184,7 +196,7 @@ final class ClusterServices {
   }
 
   private void apply(
-      Phase phase, Set<String> members, String title, Function<Service, Resource> as) {
+      Phase phase, Collection<String> members, String title, Function<Service, Resource> as) {
     Map<String, List<Resource>> resources = resources(phase, members, as);
     Phase step = new Phase(phase.component(), title, resources);
     ResourceApplier applier = new ResourceApplier(context, gateRunner);
@@ -196,8 +208,8 @@ final class ClusterServices {
   }
 
   private static Map<String, List<Resource>> resources(
-      Phase phase, Set<String> members, Function<Service, Resource> as) {
-    Map<String, List<Resource>> resources = new HashMap<>();
+      Phase phase, Collection<String> members, Function<Service, Resource> as) {
+    Map<String, List<Resource>> resources = new LinkedHashMap<>();
     for (String host : members) {
       List<Resource> services = phase.resourcesByHost().getOrDefault(host, List.of());
       resources.put(host, services.stream().map(Service.class::cast).map(as).toList());
