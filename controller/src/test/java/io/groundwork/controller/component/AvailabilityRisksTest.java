@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FakeZnodes;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -89,6 +90,22 @@ class AvailabilityRisksTest {
         .containsExactly(
             tuple("topics with a single replica: one (1)", Level.ERROR),
             tuple("topics with a single replica: other (1)", Level.WARNING));
+  }
+
+  @Test
+  void bothEditsForTopicsWithoutASpareReplicaAreValid() {
+    topic("one", "[0]");
+    topic("__transaction_state", "[0]");
+    String action =
+        PlanContextBuilder.threeNodes()
+            .rollingRestartPolicy("kafka")
+            .availabilityRisks(List.of("node1"), nodeQueries)
+            .get(0)
+            .action();
+
+    assertThat(Advice.edits(action))
+        .hasSize(2)
+        .allSatisfy(edit -> edit.applyTo(PlanContextBuilder.threeNodes()));
   }
 
   @Test

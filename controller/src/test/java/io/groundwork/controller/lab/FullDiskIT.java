@@ -73,8 +73,8 @@ class FullDiskIT {
     inventory.set(TOPICS + "/junk", "{partitions: 4, retention: 1h, accept: [retention/1h]}");
 
     assertThat(run(3, "install"))
-        .contains("the broker has taken /data/2 offline", "restart --only kafka --limit node1")
-        .doesNotContain("is full");
+        .contains("node1: /data/2 is offline", "restart --only kafka --limit node1")
+        .doesNotContain("disk is full", "file system is full");
 
     inventory.set(TOPICS + "/junk", "{partitions: 4}");
     lab.asRoot("node1", "mount -o remount,size=300m /data");

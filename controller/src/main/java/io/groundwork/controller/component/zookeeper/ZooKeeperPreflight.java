@@ -115,9 +115,7 @@ final class ZooKeeperPreflight {
       check.error(
           "ZooKeeper " + started + " has run here, but the inventory has " + version,
           "an older release may not be able to read the data of a newer one",
-          "Set components.zookeeper.version to "
-              + ServiceStartRecord.majorMinor(started)
-              + " or later.");
+          "Set components.zookeeper.version to " + started + " or later, with its archive.");
     } else if (started != null && !started.atLeast("3.6") && hasSeveralAddresses(settings)) {
       check.error(
           "ZooKeeper " + started + " has run here, but the inventory has multiAddress.enabled",

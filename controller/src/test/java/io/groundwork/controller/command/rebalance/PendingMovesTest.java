@@ -9,6 +9,7 @@ import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits the topics and log directories of three brokers that run with /data/1 and /data/2. */
 class PendingMovesTest {
@@ -93,6 +96,20 @@ class PendingMovesTest {
         .singleElement()
         .asString()
         .contains("fewer replicas (1) than its min.insync.replicas (2)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"t,2,0", "t,2,1", "__transaction_state,1,0", "__consumer_offsets,1,0"})
+  void eachAdviceAgainstTooFewReplicasIsValidAndEndsTheRefusal(String topic, int choices, int taken)
+      throws Exception {
+    kafka.partition(topic, 10, "0/data/1", "1/data/1", "2/data/1");
+    cluster.set(TOPICS, "{" + topic + ": {replicas: 1}}");
+    List<Advice.Edit> edits = Advice.edits(pending().refusals().get(0).action());
+    assertThat(edits).hasSize(choices);
+
+    edits.get(taken).applyTo(cluster);
+
+    assertThat(refusals()).isEmpty();
   }
 
   @Test

@@ -46,7 +46,7 @@ final class KafkaVersionChange {
               + version
               + " does not support this protocol, and brokers that have used it cannot be"
               + " downgraded",
-          "Set components.kafka.version to " + newest + " or later.");
+          "Set components.kafka.version to " + newest + ".0 or later, with its archive.");
     } else if (given != null) {
       given(check, InterBrokerProtocol.majorMinor(given), newest);
     } else {

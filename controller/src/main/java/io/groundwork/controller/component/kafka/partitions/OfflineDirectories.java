@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * running with its other directories, and uses the failed one again only after a restart.
  */
 public record OfflineDirectories(Brokers brokers) {
+  private static final String CHECK = "log-dir-offline";
   private static final String SUBJECT = "the state of the log directories";
   private static final int MILLIS = 8000;
 
@@ -53,13 +54,34 @@ public record OfflineDirectories(Brokers brokers) {
         findings.add(MissingAnswer.finding(broker.name(), SUBJECT, offline.failures().get(id)));
       }
       for (String directory : offline.byBroker().getOrDefault(id, List.of())) {
-        new HostCheck(findings, broker.name(), "log-dir-offline")
+        new HostCheck(findings, broker.name(), CHECK)
             .error(
                 seen(broker, directory),
                 "broker "
                     + id
                     + " stopped using it after an I/O error, and serves none of its partitions",
                 action(broker));
+      }
+    }
+  }
+
+  /** Warns of the offline directories that the inventory still has, before topics are changed. */
+  public void warn(NodeQueries nodeQueries, Findings findings) {
+    List<Broker> running =
+        brokers.reachable().stream().filter(each -> each.process().isListening()).toList();
+    List<Integer> ids = running.stream().map(Broker::id).toList();
+    if (!(ask(ids, GATE_MILLIS, nodeQueries) instanceof Answer.OfflineDirectories offline)) {
+      return; // The check of the topics says that the brokers do not answer.
+    }
+    for (Broker broker : running) {
+      for (String directory : offline.byBroker().getOrDefault(broker.id(), List.of())) {
+        if (broker.settings().logDirs().contains(directory)) {
+          new HostCheck(findings, broker.name(), CHECK)
+              .warning(
+                  seen(broker, directory),
+                  "it stays so until the broker restarts, and topics with a partition that has no leader cannot be checked for lost messages",
+                  action(broker));
+        }
       }
     }
   }
@@ -129,6 +151,6 @@ public record OfflineDirectories(Brokers brokers) {
   private static String action(Broker broker) {
     return "Check the disk, its free space and the permissions. Then run 'groundwork restart --only kafka --limit "
         + broker.name()
-        + "'. If the disk has died, take the directory out of the host's kafka.log_dirs, and run install.";
+        + "'. If the disk has died, take the directory out of the host's kafka.log_dirs, and run install. If it is full, see docs/disks.md.";
   }
 }

@@ -88,7 +88,7 @@ public final class FeatureDowngrade {
                     + ", but the inventory has Kafka "
                     + wanted,
                 "older software does not know these features, and would stop at its start",
-                "Set components.kafka.version to " + release + " or later."));
+                "Set components.kafka.version to " + release + ".0 or later, with its archive."));
   }
 
   private static Version oldest(Brokers brokers) {

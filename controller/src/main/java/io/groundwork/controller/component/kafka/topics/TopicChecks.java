@@ -16,6 +16,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
@@ -76,6 +77,7 @@ public final class TopicChecks {
     }
     SpareReplicas spares = new SpareReplicas(brokers);
     if (ClusterTopics.canBeRead(brokers)) {
+      new OfflineDirectories(brokers).warn(nodeQueries, findings);
       for (List<WantedTopic> some : TopicReader.batches(List.copyOf(changing.values()))) {
         try {
           review(some, ClusterTopics.reader(brokers, nodeQueries), spares, findings);

@@ -16,6 +16,7 @@ import io.groundwork.controller.component.Verdict.Pass;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.fixture.AdoptedKraft;
+import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.FindingText;
@@ -160,8 +161,11 @@ class StaticVotersTest {
   @Test
   void aClusterGoesBackOnlyAsFarAsItsFeaturesAllow() {
     assertThat(featureRisks("3.4.1", 8)).isEmpty();
-    assertThat(featureRisks("3.4.1", 11))
+    List<Finding> risks = featureRisks("3.4.1", 11);
+    assertThat(risks)
         .extracting(Finding::action)
-        .containsExactly("Set components.kafka.version to 3.5 or later.");
+        .containsExactly("Set components.kafka.version to 3.5.0 or later, with its archive.");
+    cluster.set("/components/kafka/archive", "/srv/dist/kafka_2.13-3.5.0.tgz");
+    Advice.edits(risks.get(0).action()).get(0).applyTo(cluster);
   }
 }

@@ -52,6 +52,21 @@ class OfflineDirectoriesTest {
   }
 
   @Test
+  void aChangeOfTopicsIsWarnedWithTheRestartUnlessTheDirectoryIsDropped() {
+    Findings findings = new Findings();
+    new OfflineDirectories(brokers()).warn(nodes, findings);
+    assertThat(findings.all()).isEmpty();
+
+    cluster.set("/components/kafka/log_dirs", "[/data/1, /data/2]");
+    new OfflineDirectories(brokers()).warn(nodes, findings);
+
+    assertThat(findings.all())
+        .singleElement()
+        .asString()
+        .contains("WARNING", "node2: /data/2 is offline", "restart --only kafka --limit node2");
+  }
+
+  @Test
   void gatesDoNotWaitForItsReplicas() {
     for (Gate gate :
         List.of(new PartitionsInSync(brokers()), new BrokersCanStop(brokers(), Set.of(0)))) {
