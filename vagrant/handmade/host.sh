@@ -57,8 +57,9 @@ fill() {
   done
   seq 100 | tool console-producer "$(broker_option)" "$address:9092" --producer.config "$client" --topic orders \
     --request-required-acks all >/dev/null
+  # Kafka 4 prints a notice among the messages.
   [ "$(tool console-consumer --bootstrap-server "$address:9092" --consumer.config "$client" --topic orders --group billing \
-    --from-beginning --max-messages 100 --timeout-ms 60000 | wc -l)" -eq 100 ]
+    --from-beginning --max-messages 100 --timeout-ms 60000 | grep -c '^[0-9]')" -eq 100 ]
 }
 
 broker_option() { if [[ $kafka_version == 2.4.* ]]; then echo --broker-list; else echo --bootstrap-server; fi; }

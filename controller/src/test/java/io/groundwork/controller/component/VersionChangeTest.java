@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.Playbook.Play;
+import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
@@ -156,6 +157,24 @@ class VersionChangeTest {
     assertThat(errors())
         .containsExactly(
             "node2 zookeeper-version: ZooKeeper 3.9.3 has run here, but the inventory has 3.8.4");
+  }
+
+  @Test
+  void theVersionsThatARefusedDowngradeAdvisesAreValid() {
+    kafkaVersion("3.5.2");
+    running("node1", "3.9.1", "");
+    recordStart("node2", "zookeeper", "3.9.3", "");
+    List<Advice.Edit> edits =
+        FindingText.errors(cluster.preflight()).stream()
+            .filter(finding -> finding.check().endsWith("-version"))
+            .flatMap(finding -> Advice.edits(finding.action()).stream())
+            .distinct()
+            .toList();
+    assertThat(edits).extracting(Advice.Edit::value).containsExactlyInAnyOrder("3.9.0", "3.9.3");
+
+    edits.forEach(edit -> edit.applyTo(cluster));
+
+    assertThat(errors()).isEmpty();
   }
 
   private void running(String host, String version, String protocol) {

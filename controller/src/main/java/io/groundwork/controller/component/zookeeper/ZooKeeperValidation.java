@@ -121,7 +121,7 @@ final class ZooKeeperValidation {
     return isMissing
         ? new Violation(
             "ZooKeeper " + of(host).version() + " cannot serve metrics",
-            "use version 3.6 or later, or remove components.metrics")
+            "use version 3.6.0 or later, or remove components.metrics")
         : null;
   }
 
