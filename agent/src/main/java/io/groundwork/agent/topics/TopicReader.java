@@ -101,7 +101,20 @@ public record TopicReader(String brokers, Function<NodeQuery.ReadOnly, Answer> c
     if (type.isInstance(answer)) {
       return type.cast(answer);
     }
-    throw new IOException(
-        answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
+    if (answer instanceof Answer.Failure failure) {
+      throw failure.permanent()
+          ? new RefusedReadException(failure.reason())
+          : new IOException(failure.reason());
+    }
+    throw new IOException("unexpected answer");
+  }
+
+  /** Thrown if Kafka would give the same answer again. */
+  public static final class RefusedReadException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    RefusedReadException(String why) {
+      super(why);
+    }
   }
 }

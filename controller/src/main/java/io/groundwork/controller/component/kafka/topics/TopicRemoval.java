@@ -117,7 +117,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
             ? new Verdict.Pass("the cluster has no topic " + topic)
             : new Verdict.NotYet(topic + " is still listed, or a client has created it again");
       } catch (IOException e) {
-        return new Verdict.NotYet(String.valueOf(e.getMessage()));
+        return ClusterTopics.closed(e);
       }
     }
   }

@@ -42,7 +42,7 @@ record TopicsReady(Brokers brokers, List<String> names) implements KafkaGate {
             .forEach((name, state) -> behind.addAll(behind(name, state, topics.brokers())));
       }
     } catch (IOException e) {
-      return new Verdict.NotYet(String.valueOf(e.getMessage()));
+      return ClusterTopics.closed(e);
     }
     if (!behind.isEmpty()) {
       return new Verdict.NotYet("without a leader, or not in sync: " + Format.shortList(behind));

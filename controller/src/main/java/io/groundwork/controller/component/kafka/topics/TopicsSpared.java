@@ -58,7 +58,7 @@ record TopicsSpared(Brokers brokers, List<DefaultRetention> defaults) implements
       return new Verdict.Pass(
           "no message goes that is not given up, in " + Format.count(states.size(), "topic"));
     } catch (IOException e) {
-      return new Verdict.NotYet("the topics cannot be read: " + e.getMessage());
+      return ClusterTopics.closed(e);
     }
   }
 }
