@@ -5,12 +5,13 @@ import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.MaintenanceRunner;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PendingTakeovers;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
@@ -19,6 +20,7 @@ import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -162,19 +165,17 @@ public final class InstallCommand extends HostCommand {
     GateRunner gateRunner = context.gateRunner(plan.phaseList());
     LiveCheckRunner liveChecks = new LiveCheckRunner(context);
     if (plan.hasDrift()) {
-      review.confirm(consent, announce(context, checked, new MigrationSteps(context, planContext)));
+      review.confirm(consent, announce(context, checked, new PendingStages(context, planContext)));
       plan = moves.beforeRestarts(plan);
       planContext = plan.planContext();
-      MigrationSteps migrationSteps = new MigrationSteps(context, planContext);
-      if (migrationSteps.areRequired()) {
-        migrationSteps.apply(gateRunner);
-        planContext = preflight.refreshFacts(planContext);
-      }
+      boolean hasTransitions = new PendingStages(context, planContext).hasTransitions();
+      StageRunner runner = new StageRunner(context, gateRunner);
+      planContext = runner.runPlanned(Timing.TRANSITION, planContext);
       if (checked.maintenance().isRequired()) {
         new MaintenanceRunner(context, planContext).apply();
         planContext = preflight.refreshFacts(planContext);
       }
-      if (migrationSteps.areRequired() || checked.maintenance().isRequired()) {
+      if (hasTransitions || checked.maintenance().isRequired()) {
         plan =
             new Planner(context)
                 .plan(new LiveCheckRunner(context).installPhases(planContext), planContext);
@@ -203,8 +204,7 @@ public final class InstallCommand extends HostCommand {
   }
 
   /** Reports what will change, and returns the sentences that need consent. */
-  private List<String> announce(
-      RunContext context, InstallChange checked, MigrationSteps migrationSteps) {
+  private List<String> announce(RunContext context, InstallChange checked, PendingStages pending) {
     ClusterPlan plan = checked.plan();
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
     Event.PlannedChanges changes =
@@ -213,14 +213,13 @@ public final class InstallCommand extends HostCommand {
     CorrectedPasswords.report(plan, context.runInputs().events());
     PendingTakeovers.announce(context, plan);
     boolean isInterrupting = changes.components().stream().anyMatch(ComponentChange::oneAtATime);
-    MaintenanceRunner maintenance = checked.maintenance();
     List<String> question = new ArrayList<>();
-    if (isInterrupting || migrationSteps.areRequired() || maintenance.isRequired()) {
-      question.add(
-          "Members of a running cluster will restart."
-              + migrationSteps.consequences()
-              + maintenance.consequences());
+    if (isInterrupting || !pending.stages().isEmpty()) {
+      question.add("Members of a running cluster will restart.");
     }
+    pending
+        .stages()
+        .forEach(stage -> Stream.ofNullable(stage.consequence()).forEach(question::add));
     if (checked.moves().changesReplicas()) {
       question.add("Topics will get another number of replicas.");
     }

@@ -6,8 +6,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.MaintenanceRunner;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
 import io.groundwork.controller.engine.Preflight;
@@ -84,8 +83,14 @@ public final class PlanCommand extends HostCommand {
     ClusterPlan plan = measured.change().plan();
     plan.report(context, true);
     plan.markUnchanged(context);
-    new MigrationSteps(context, plan.planContext()).report();
-    new MaintenanceRunner(context, plan.planContext()).report();
+    PendingStages pending = new PendingStages(context, plan.planContext());
+    pending
+        .outlooks()
+        .forEach(
+            (component, text) -> context.report(List.of(new Event.Note(null, component, text))));
+    pending
+        .stages()
+        .forEach(stage -> context.report(List.of(new Event.Note(null, "", stage.text()))));
     LibrdkafkaWarning.report(context, plan);
     PlanEffects planEffects =
         new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());

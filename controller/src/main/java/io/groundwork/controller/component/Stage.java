@@ -28,8 +28,6 @@ public record Stage(
 
   /** When a stage runs, in the order of the run. */
   public enum Timing {
-    /** Makes the restarts safe. Earlier components of the playbook are applied with it. */
-    PREPARATION,
     /**
      * An intermediate state of a cluster that cannot change directly. Earlier components are
      * applied with it, except those of the same cluster: their final state may need that of this
@@ -61,11 +59,6 @@ public record Stage(
     public Task(List<Gate> gatesBefore, Phase phase) {
       this(gatesBefore, phase, null);
     }
-  }
-
-  /** Creates a {@link Timing#PREPARATION} for all hosts of the phases. */
-  public static Stage preparation(String text, List<Phase> phases) {
-    return of(Timing.PREPARATION, text, hosts(phases.stream()), phases, List.of());
   }
 
   /** Creates a {@link Timing#TRANSITION} for all hosts of the phases. */

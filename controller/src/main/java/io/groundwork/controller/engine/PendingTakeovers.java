@@ -55,7 +55,7 @@ public final class PendingTakeovers {
       }
     }
     if (!hosts(plan.planContext()).isEmpty()
-        && new MigrationSteps(context, plan.planContext()).areRequired()) {
+        && new PendingStages(context, plan.planContext()).hasTransitions()) {
       findings.add(
           refusal(
               null,

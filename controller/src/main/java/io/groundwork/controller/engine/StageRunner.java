@@ -2,7 +2,10 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.PendingStages.Entry;
+import io.groundwork.controller.report.Event;
 import java.util.List;
 import java.util.function.Function;
 
@@ -50,5 +53,23 @@ public final class StageRunner {
     }
     context.hostOutcomes().markIncomplete(planContext.facts().keySet());
     context.cancellation().throwIfCancelled();
+  }
+
+  /**
+   * Runs the stages of a timing that follow from the facts, and returns the facts afterwards. They
+   * are planned together, because an earlier one may establish what a later one must prove.
+   */
+  public PlanContext runPlanned(Timing timing, PlanContext present) {
+    PendingStages pending = new PendingStages(context, present);
+    List<Entry> due = pending.at(timing);
+    due.forEach(each -> pending.requireWithinScope(each.stage()));
+    for (Entry entry : due) {
+      context
+          .runInputs()
+          .events()
+          .add(new Event.Note(null, entry.component(), entry.stage().text()));
+      applyIfDrifted(present, pending.withEarlierPhases(entry));
+    }
+    return due.isEmpty() ? present : new Preflight(context).refreshFacts(present);
   }
 }

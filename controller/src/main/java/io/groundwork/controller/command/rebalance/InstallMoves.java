@@ -12,7 +12,7 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.Planner;
@@ -56,7 +56,7 @@ public final class InstallMoves {
         new Reach(
             KafkaStages.changesTopics(plan),
             context.scope().changeableHosts(),
-            !new MigrationSteps(context, plan.planContext()).areRequired());
+            !new PendingStages(context, plan.planContext()).hasTransitions());
     this.planned = readIfServing(plan.planContext());
   }
 

@@ -7,8 +7,8 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterMembers;
-import io.groundwork.controller.engine.MigrationSteps;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
@@ -80,7 +80,7 @@ public final class RebuildOperation implements Operation {
         new Preflight(context.withInventory(others)).preparePlanContext(Map.copyOf(facts));
     ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
     review.identify(rest);
-    MigrationSteps steps = new MigrationSteps(context.withInventory(others), rest);
+    PendingStages steps = new PendingStages(context.withInventory(others), rest);
     Optional<Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
       steps.requireRebuildable(Facts.NONE);

@@ -9,7 +9,7 @@ import io.groundwork.controller.component.security.ClusterKeys.Reason;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.PlanEffects;
@@ -58,7 +58,7 @@ public final class KeyRetirement {
     if (reason == null || isPostponed(reason, absentMembers(keys, planContext))) {
       return planContext;
     }
-    if (keys.isRestarting() || new MigrationSteps(context, planContext).areRequired()) {
+    if (keys.isRestarting() || new PendingStages(context, planContext).hasTransitions()) {
       hasBegun = true;
       note("after these changes, further rolling restarts may follow to lock the old keys out");
       return planContext;

@@ -10,8 +10,8 @@ import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.DataDiskUsage;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.MigrationSteps;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
@@ -95,7 +95,7 @@ public final class StatusOperation implements Operation {
     lines.addAll(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
     lines.addAll(services.lines());
     lines.addAll(lost.lines());
-    new MigrationSteps(context, planContext)
+    new PendingStages(context, planContext)
         .outlooks()
         .forEach(
             (component, text) ->

@@ -4,7 +4,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
 import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.MigrationSteps;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PendingTakeovers;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.RunContext;
@@ -179,7 +179,7 @@ public final class ChangeReview {
       case REQUIREMENTS -> components.requirements(hosts);
       case EDITS -> components.edits(hosts);
       case MEMBERS -> components.members(hosts);
-      case STAGES -> new MigrationSteps(own, hosts).refusals();
+      case STAGES -> new PendingStages(own, hosts).refusals();
       case REMOVAL -> components.removal(change);
       case TAKEOVERS -> PendingTakeovers.check(own, plan);
       case DATA -> change.membersWithoutData(context.sessionPool());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
-class MigrationStepsTest {
+class StageRunnerTest {
   private static final File NAMES = RunScenario.file("/etc/names");
   private static final File INTERMEDIATE = RunScenario.file("/etc/keeper.half");
   private static final File COMPLETE = RunScenario.file("/etc/keeper");
