@@ -1,20 +1,19 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.MaintenanceRunner;
-import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.Planner;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 
 /** What install is about to do; plan shows the same. */
-record InstallChange(ClusterPlan plan, InstallMoves moves, MaintenanceRunner maintenance)
+record InstallChange(ClusterPlan plan, InstallMoves moves)
     implements IntendedChange {
   /**
    * Plans it. Changes nothing.
@@ -22,11 +21,12 @@ record InstallChange(ClusterPlan plan, InstallMoves moves, MaintenanceRunner mai
    * @param throttle for moves of replicas, in bytes per second
    */
   static InstallChange of(RunContext context, PlanContext hosts, long throttle) {
-    MaintenanceRunner maintenance = new MaintenanceRunner(context, hosts);
-    maintenance.requireAllHosts();
-    PhaseList phases = new LiveCheckRunner(context).installPhases(hosts);
-    ClusterPlan plan = new Planner(context).plan(maintenance.addPreview(phases), hosts);
-    return new InstallChange(plan, new InstallMoves(context, plan, throttle), maintenance);
+    PendingStages pending = new PendingStages(context, hosts);
+    ClusterPlan plan = pending.planWithPreview(new LiveCheckRunner(context).installPhases(hosts));
+    pending.stages().stream()
+        .filter(stage -> plan.hasDrift() || stage.timing() == Timing.MAINTENANCE)
+        .forEach(pending::requireWithinScope);
+    return new InstallChange(plan, new InstallMoves(context, plan, throttle));
   }
 
   @Override

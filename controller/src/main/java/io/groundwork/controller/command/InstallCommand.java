@@ -10,7 +10,6 @@ import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.MaintenanceRunner;
 import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PendingTakeovers;
 import io.groundwork.controller.engine.PlanEffects;
@@ -168,14 +167,11 @@ public final class InstallCommand extends HostCommand {
       review.confirm(consent, announce(context, checked, new PendingStages(context, planContext)));
       plan = moves.beforeRestarts(plan);
       planContext = plan.planContext();
-      boolean hasTransitions = new PendingStages(context, planContext).hasTransitions();
+      boolean hasStages = !new PendingStages(context, planContext).stages().isEmpty();
       StageRunner runner = new StageRunner(context, gateRunner);
       planContext = runner.runPlanned(Timing.TRANSITION, planContext);
-      if (checked.maintenance().isRequired()) {
-        new MaintenanceRunner(context, planContext).apply();
-        planContext = preflight.refreshFacts(planContext);
-      }
-      if (hasTransitions || checked.maintenance().isRequired()) {
+      planContext = runner.runPlanned(Timing.MAINTENANCE, planContext);
+      if (hasStages) {
         plan =
             new Planner(context)
                 .plan(new LiveCheckRunner(context).installPhases(planContext), planContext);

@@ -7,7 +7,7 @@ import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.DataDiskUsage;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.MaintenanceRunner;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
@@ -50,7 +50,7 @@ public final class VerifyCommand extends HostCommand {
     context.report(checks.members(all));
     preflight.reportVulnerabilities(all);
     Function<PlanContext, ClusterPlan> planner =
-        hosts -> new MaintenanceRunner(context, hosts).planWithPreview();
+        hosts -> new PendingStages(context, hosts).planWithPreview();
     ClusterPlan plan = preflight.observeReadOnly(all, planner);
     LiveCheckRunner liveChecks = new LiveCheckRunner(context);
     LiveCheckRunner.PendingChecks reports = liveChecks.begin(plan.phaseList(), plan.planContext());

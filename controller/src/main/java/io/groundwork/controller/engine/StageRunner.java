@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage.Timing;
@@ -47,7 +48,7 @@ public final class StageRunner {
 
   /** Plans the phases and does the same. Without drift, their gates are skipped, too. */
   public void applyIfDrifted(PlanContext planContext, List<Phase> phases) {
-    ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), planContext);
+    ClusterPlan plan = plan(planContext, phases);
     if (plan.hasDrift()) {
       apply(plan);
     }
@@ -69,7 +70,25 @@ public final class StageRunner {
           .events()
           .add(new Event.Note(null, entry.component(), entry.stage().text()));
       applyIfDrifted(present, pending.withEarlierPhases(entry));
+      entry.stage().tasks().forEach(task -> apply(task, present));
     }
     return due.isEmpty() ? present : new Preflight(context).refreshFacts(present);
+  }
+
+  private void apply(Stage.Task task, PlanContext present) {
+    ClusterPlan plan = plan(present, List.of(task.phase()));
+    GateRunner gateRunner = gateRunners.apply(plan.phaseList());
+    gateRunner.requireOpen(task.gatesBefore());
+    String host = task.drainedHost();
+    if (host == null) {
+      apply(plan);
+    } else {
+      ComponentHooks hooks = new ComponentHooks(context, present);
+      DrainRunner.around(hooks, gateRunner, host, plan.hasDrift(), () -> apply(plan));
+    }
+  }
+
+  private ClusterPlan plan(PlanContext planContext, List<Phase> phases) {
+    return new Planner(context).plan(new PhaseList(phases), planContext);
   }
 }

@@ -3,7 +3,7 @@ package io.groundwork.controller.command.status;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
-import io.groundwork.controller.engine.MaintenanceRunner;
+import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -19,7 +19,7 @@ final class PlannedDrift {
   private PlannedDrift() {}
 
   static List<StatusLine> lines(RunContext context, PlanContext planContext) {
-    ClusterPlan plan = new MaintenanceRunner(context, planContext).planWithPreview();
+    ClusterPlan plan = new PendingStages(context, planContext).planWithPreview();
     List<StatusLine> lines = new ArrayList<>();
     new TreeMap<>(plan.itemsByHost())
         .forEach(
