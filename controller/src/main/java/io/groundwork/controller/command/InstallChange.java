@@ -1,5 +1,7 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.engine.StageList;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.component.NodeQueries;
@@ -13,7 +15,7 @@ import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 
 /** What install is about to do; plan shows the same. */
-record InstallChange(ClusterPlan plan, InstallMoves moves)
+record InstallChange(ClusterPlan plan, InstallMoves moves, StageList stages)
     implements IntendedChange {
   /**
    * Plans it. Changes nothing.
@@ -21,12 +23,17 @@ record InstallChange(ClusterPlan plan, InstallMoves moves)
    * @param throttle for moves of replicas, in bytes per second
    */
   static InstallChange of(RunContext context, PlanContext hosts, long throttle) {
-    PendingStages pending = new PendingStages(context, hosts);
-    ClusterPlan plan = pending.planWithPreview(new LiveCheckRunner(context).installPhases(hosts));
+    StageList stages = new StageList(context);
+    PlanContext target = hosts;
+    for (LiveStages each : stages.live()) {
+      target = each.target(target);
+    }
+    PendingStages pending = new PendingStages(context, target);
+    ClusterPlan plan = pending.planWithPreview(new LiveCheckRunner(context).installPhases(target));
     pending.stages().stream()
         .filter(stage -> plan.hasDrift() || stage.timing() == Timing.MAINTENANCE)
         .forEach(pending::requireWithinScope);
-    return new InstallChange(plan, new InstallMoves(context, plan, throttle));
+    return new InstallChange(plan, new InstallMoves(context, plan, throttle), stages.expect(plan, throttle));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.rebalance.InstallMoves;
-import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
@@ -152,11 +151,10 @@ public final class InstallCommand extends HostCommand {
     }
     preflight.reportVulnerabilities(suitable);
     context.cancellation().throwIfCancelled();
-    KeyRetirement keys = new KeyRetirement(context);
     ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL, renamedFrom);
     InstallChange checked =
         preflight.observe(
-            suitable, hosts -> review.require(hosts, fit -> plan(context, keys.begin(fit))));
+            suitable, hosts -> review.require(hosts, fit -> plan(context, fit)));
     ClusterPlan plan = checked.plan();
     InstallMoves moves = checked.moves();
     LibrdkafkaWarning.report(context, plan);
@@ -169,8 +167,8 @@ public final class InstallCommand extends HostCommand {
       planContext = plan.planContext();
       boolean hasStages = !new PendingStages(context, planContext).stages().isEmpty();
       StageRunner runner = new StageRunner(context, gateRunner);
-      planContext = runner.runPlanned(Timing.TRANSITION, planContext);
-      planContext = runner.runPlanned(Timing.MAINTENANCE, planContext);
+      planContext = runner.runPlanned(checked.stages(), Timing.TRANSITION, planContext);
+      planContext = runner.runPlanned(checked.stages(), Timing.MAINTENANCE, planContext);
       if (hasStages) {
         plan =
             new Planner(context)
@@ -195,7 +193,7 @@ public final class InstallCommand extends HostCommand {
         reports.finish(isOpen);
       }
     }
-    keys.finish(planContext);
+    var unused = new StageRunner(context).runLive(checked.stages(), Timing.FOLLOW_UP, context.refreshFacts(planContext));
     endpoints(context, planContext);
   }
 

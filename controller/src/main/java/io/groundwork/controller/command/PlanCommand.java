@@ -1,6 +1,5 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.security.KeyRetirement;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
@@ -124,7 +123,7 @@ public final class PlanCommand extends HostCommand {
         review.show(
             hosts,
             fit ->
-                InstallChange.of(context, new KeyRetirement(context).begin(fit), ByteRate.DEFAULT));
+                InstallChange.of(context, fit, ByteRate.DEFAULT));
     return new MeasuredPlan(change, measureUploadSpeed(context, change.plan()));
   }
 

@@ -70,6 +70,11 @@ public interface Component {
     return LiveChecks.NONE;
   }
 
+  /** Returns the stages that depend on what the running services answer, for one run. */
+  default LiveStages liveStages(RunControl run) {
+    return LiveStages.NONE;
+  }
+
   /**
    * Returns the phases that install this component on its hosts. A pure function: the same context
    * gives the same phases.

@@ -60,6 +60,11 @@ public record Phase(
         component, title, runsAhead, waitsForRestart, resourcesByHost, other, gates, steps);
   }
 
+  /** Checks whether a host gets a resource of this type. */
+  public boolean has(Class<? extends Resource> type) {
+    return resourcesByHost.values().stream().flatMap(List::stream).anyMatch(type::isInstance);
+  }
+
   /** Returns the same phase with other resources. */
   public Phase with(Map<String, List<Resource>> other) {
     return new Phase(

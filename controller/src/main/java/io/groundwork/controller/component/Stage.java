@@ -7,13 +7,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry in the list that {@code plan} prints and {@code install} runs, besides the components'
- * phases. What is left of it follows from the hosts, so an interrupted run continues.
+ * One entry in the list that {@code plan} prints and {@code install} runs. What is left of it
+ * follows from the hosts, so an interrupted run continues.
  *
  * @param text what it does, for display
  * @param hosts the hosts that must all complete it before the next stage begins
  * @param phases are applied together; without drift they are skipped, and so are their gates
  * @param tasks follow one after the other, always with their gates
+ * @param steps the work of a stage that depends on what the cluster answers ({@link LiveStages})
  * @param consequence what cannot be taken back afterwards, as a sentence; null if all can
  * @param ifLimited what happens if --limit excludes one of its hosts
  */
@@ -23,11 +24,14 @@ public record Stage(
     Set<String> hosts,
     List<Phase> phases,
     List<Task> tasks,
+    @Nullable Runnable steps,
     @Nullable String consequence,
     IfLimited ifLimited) {
 
   /** When a stage runs, in the order of the run. */
   public enum Timing {
+    /** Makes the restarts safe. */
+    PREPARATION,
     /**
      * An intermediate state of a cluster that cannot change directly. Earlier components are
      * applied with it, except those of the same cluster: their final state may need that of this
@@ -38,7 +42,13 @@ public record Stage(
      * Work on running members, such as an upgrade. Earlier components that form no cluster come
      * first, because they may bring what it needs, such as a repository.
      */
-    MAINTENANCE
+    MAINTENANCE,
+    /** The phases of all components. */
+    PHASES,
+    /** Interrupts those phases where {@link LiveStages#pauseBefore} says. */
+    AFTER_RESTARTS,
+    /** Follows when the hosts match the inventory. */
+    FOLLOW_UP
   }
 
   /** What a run does with a stage that it cannot apply to all its hosts. */
@@ -76,9 +86,18 @@ public record Stage(
     return of(Timing.MAINTENANCE, text, hosts(tasks.stream().map(Task::phase)), List.of(), tasks);
   }
 
+  /**
+   * Creates a stage of {@link LiveStages}.
+   *
+   * @param hosts those whose facts it changes
+   */
+  public static Stage live(Timing timing, String text, Set<String> hosts, Runnable steps) {
+    return new Stage(timing, text, hosts, List.of(), List.of(), steps, null, IfLimited.POSTPONE);
+  }
+
   private static Stage of(
       Timing timing, String text, Set<String> hosts, List<Phase> phases, List<Task> tasks) {
-    return new Stage(timing, text, hosts, phases, tasks, null, IfLimited.REFUSE);
+    return new Stage(timing, text, hosts, phases, tasks, null, null, IfLimited.REFUSE);
   }
 
   private static Set<String> hosts(Stream<Phase> phases) {
@@ -89,11 +108,11 @@ public record Stage(
 
   /** Returns the same stage with what cannot be taken back afterwards. */
   public Stage irreversible(String sentence) {
-    return new Stage(timing, text, hosts, phases, tasks, sentence, ifLimited);
+    return new Stage(timing, text, hosts, phases, tasks, steps, sentence, ifLimited);
   }
 
   /** Returns the same stage for work that the component's phases do not depend on. */
   public Stage postponable() {
-    return new Stage(timing, text, hosts, phases, tasks, consequence, IfLimited.POSTPONE);
+    return new Stage(timing, text, hosts, phases, tasks, steps, consequence, IfLimited.POSTPONE);
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import java.util.stream.Stream;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Link;
@@ -74,12 +75,16 @@ public record ClusterPlan(
     return items(host).stream().anyMatch(Item::hasDrift);
   }
 
+  /** Returns the items that have drifted, of all hosts. */
+  Stream<Item> drifted() {
+    return itemsByHost.values().stream().flatMap(List::stream).filter(Item::hasDrift);
+  }
+
   /** Returns the resources of a component that have drifted on any host. */
   public Map<Resource, Drift> drifted(String component) {
     Map<Resource, Drift> drifted = new LinkedHashMap<>();
-    itemsByHost.values().stream()
-        .flatMap(List::stream)
-        .filter(item -> item.hasDrift() && item.hostPhase().phase().component().equals(component))
+    drifted()
+        .filter(item -> item.hostPhase().phase().component().equals(component))
         .forEach(item -> drifted.put(item.resource(), item.observation().drift()));
     return drifted;
   }

@@ -1,5 +1,15 @@
 package io.groundwork.controller.engine;
 
+import java.util.Set;
+import java.util.Map;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.LiveStages;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
@@ -11,14 +21,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that an operation works with. */
+/** The objects that an operation works with. Components see it as {@link RunControl}. */
 public record RunContext(
     RunInputs runInputs,
     RunScope scope,
     HostExecutor executor,
     SessionPool sessionPool,
     HostOutcomes hostOutcomes,
-    Cancellation cancellation) {
+    Cancellation cancellation) implements RunControl {
 
   /** Shorter waits are not reported, because they would not be visible in the timeline. */
   private static final long SHORTEST_WAIT_MILLIS = 2;
@@ -65,6 +75,7 @@ public record RunContext(
    * @param host the host concerned, or null for the run as a whole
    * @throws RunAbortedException always
    */
+  @Override
   public RunAbortedException refuse(@Nullable String host, String what, String why, String next) {
     throw refuse(new Event.Failed(host, what, why, next, ExitCodes.FAILED));
   }
@@ -90,6 +101,7 @@ public record RunContext(
    *
    * @throws RunAbortedException if there is an error
    */
+  @Override
   public void stopAtError(List<? extends Event> findings) {
     if (!report(findings)) {
       throw new RunAbortedException("a check has failed");
@@ -101,6 +113,80 @@ public record RunContext(
   public static boolean isError(Event event) {
     return event instanceof Event.Failed
         || (event instanceof Event.Finding finding && finding.level() == Event.Level.ERROR);
+  }
+
+  @Override
+  public NodeQueries nodeQueries() {
+    return sessionPool;
+  }
+
+  @Override
+  public Set<String> changeableHosts() {
+    return scope.changeableHosts();
+  }
+
+  @Override
+  public Set<String> selectedComponents() {
+    return scope.selectedComponents();
+  }
+
+  @Override
+  public boolean hasTransitions(PlanContext planContext) {
+    return new PendingStages(this, planContext).hasTransitions();
+  }
+
+  @Override
+  public PlanContext refreshFacts(PlanContext planContext) {
+    return new Preflight(withInventory(planContext.inventory())).refreshFacts(planContext);
+  }
+
+  @Override
+  public List<Phase> phases(PlanContext planContext, Set<String> hosts, Set<String> components) {
+    return PhaseList.of(runInputs.playbook(), runInputs.components(), planContext, hosts, components)
+        .phases();
+  }
+
+  @Override
+  public PlannedPhases plan(PlanContext planContext, List<Phase> phases) {
+    RunContext own = withInventory(planContext.inventory());
+    return new StageRunner.Planned(own, new Planner(own).plan(new PhaseList(phases), planContext));
+  }
+
+  @Override
+  public void followUp(String component, LiveStages stages, PlanContext present) {
+    var unused =
+        new StageRunner(this)
+            .runLive(new StageList(this, Map.of(component, stages)), Timing.FOLLOW_UP, present);
+  }
+
+  @Override
+  public void requireOpen(List<Gate> gates) {
+    gateRunner().requireOpen(gates);
+  }
+
+  @Override
+  public void requireOpenNow(List<Gate> gates) {
+    gateRunner().withShortTimeouts().requireOpen(gates);
+  }
+
+  @Override
+  public void run(Step step) {
+    gateRunner().run(List.of(step));
+  }
+
+  @Override
+  public void throwIfCancelled() {
+    cancellation.throwIfCancelled();
+  }
+
+  @Override
+  public void report(Event event) {
+    runInputs.events().add(event);
+  }
+
+  @Override
+  public void markChanged(String host) {
+    hostOutcomes.markChanged(host);
   }
 
   /** Returns a runner for gates that belong to no phase of this run. */

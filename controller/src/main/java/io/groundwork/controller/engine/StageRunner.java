@@ -1,12 +1,15 @@
 package io.groundwork.controller.engine;
 
+import java.util.Objects;
+import java.util.Map;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PendingStages.Entry;
-import io.groundwork.controller.report.Event;
 import java.util.List;
 import java.util.function.Function;
 
@@ -60,19 +63,30 @@ public final class StageRunner {
    * Runs the stages of a timing that follow from the facts, and returns the facts afterwards. They
    * are planned together, because an earlier one may establish what a later one must prove.
    */
-  public PlanContext runPlanned(Timing timing, PlanContext present) {
+  public PlanContext runPlanned(StageList stages, Timing timing, PlanContext present) {
     PendingStages pending = new PendingStages(context, present);
     List<Entry> due = pending.at(timing);
     due.forEach(each -> pending.requireWithinScope(each.stage()));
-    for (Entry entry : due) {
-      context
-          .runInputs()
-          .events()
-          .add(new Event.Note(null, entry.component(), entry.stage().text()));
+    for (int i = 0; i < due.size(); i++) {
+      Entry entry = stages.begin(due.subList(i, due.size()));
       applyIfDrifted(present, pending.withEarlierPhases(entry));
       entry.stage().tasks().forEach(task -> apply(task, present));
     }
-    return due.isEmpty() ? present : new Preflight(context).refreshFacts(present);
+    return due.isEmpty() ? present : context.refreshFacts(present);
+  }
+
+  /** Asks for the stages that are due, applies the first, reads the facts again, and repeats. */
+  public PlanContext runLive(StageList stages, Timing timing, PlanContext first) {
+    PlanContext present = first;
+    for (List<Entry> due = stages.due(timing, present);
+        !due.isEmpty();
+        due = stages.due(timing, present)) {
+      context.throwIfCancelled();
+      Stage stage = stages.begin(due).stage();
+      Objects.requireNonNull(stage.steps()).run();
+      present = stage.hosts().isEmpty() ? present : context.refreshFacts(present);
+    }
+    return present;
   }
 
   private void apply(Stage.Task task, PlanContext present) {
@@ -90,5 +104,34 @@ public final class StageRunner {
 
   private ClusterPlan plan(PlanContext planContext, List<Phase> phases) {
     return new Planner(context).plan(new PhaseList(phases), planContext);
+  }
+
+  /** A plan as the stages of a component see it. */
+  record Planned(RunContext context, ClusterPlan plan) implements RunControl.PlannedPhases {
+    @Override
+    public boolean hasDrift() {
+      return plan.hasDrift();
+    }
+
+    @Override
+    public List<Finding> availabilityRisks() {
+      return new PlanEffects(plan, context.sessionPool(), Map.of()).availabilityRisks();
+    }
+
+    @Override
+    public List<Finding> membersWithoutData() {
+      return new PlanEffects(plan, context.sessionPool(), Map.of()).membersWithoutData();
+    }
+
+    @Override
+    public void apply() {
+      new StageRunner(context).apply(plan);
+    }
+
+    @Override
+    public void finish() {
+      context.hostOutcomes().markIncomplete(plan.itemsByHost().keySet());
+      new StageRunner(context).finish(plan);
+    }
   }
 }

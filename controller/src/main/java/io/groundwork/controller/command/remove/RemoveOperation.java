@@ -1,7 +1,7 @@
 package io.groundwork.controller.command.remove;
 
 import io.groundwork.controller.command.rebalance.PartitionRebalance;
-import io.groundwork.controller.command.security.HostKeyRetirement;
+import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;

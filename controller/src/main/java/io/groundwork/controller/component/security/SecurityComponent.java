@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.LiveStages;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.component.Component;
@@ -161,6 +163,11 @@ public final class SecurityComponent implements Component {
               service ->
                   CertificateExpiry.check(planContext, host, new HostIdentity(service), findings));
     }
+  }
+
+  @Override
+  public LiveStages liveStages(RunControl run) {
+    return new KeyRetirement(run);
   }
 
   @Override

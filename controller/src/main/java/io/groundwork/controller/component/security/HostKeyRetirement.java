@@ -1,10 +1,8 @@
-package io.groundwork.controller.command.security;
+package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.security.ClusterKeys;
-import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.inventory.Host;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * anything else changes, so a later install locks the key out if the command does not get that far.
  */
 public final class HostKeyRetirement {
-  private final RunContext context;
   private final PlanContext members;
   private final KeyRetirement retirement;
   private final @Nullable Resource record;
@@ -22,8 +19,7 @@ public final class HostKeyRetirement {
   /**
    * @param record null if the host has no key, or an earlier run has recorded its removal
    */
-  private HostKeyRetirement(RunContext context, PlanContext members, @Nullable Resource record) {
-    this.context = context;
+  private HostKeyRetirement(RunControl context, PlanContext members, @Nullable Resource record) {
     this.members = members;
     this.retirement = new KeyRetirement(context);
     this.record = record;
@@ -37,7 +33,7 @@ public final class HostKeyRetirement {
    * @param rest the plan context without the host
    */
   public static HostKeyRetirement ofRemoved(
-      RunContext others, PlanContext all, PlanContext rest, Host host) {
+      RunControl others, PlanContext all, PlanContext rest, Host host) {
     if (!ClusterKeys.of(all).areHeldBy(host)) {
       return new HostKeyRetirement(others, rest, null);
     }
@@ -46,7 +42,7 @@ public final class HostKeyRetirement {
   }
 
   /** Plans the retirement for a host that is installed again, and announces the restarts. */
-  public static HostKeyRetirement ofRebuilt(RunContext context, PlanContext all, Host host) {
+  public static HostKeyRetirement ofRebuilt(RunControl context, PlanContext all, Host host) {
     ClusterKeys keys = ClusterKeys.of(all);
     return keys.members().contains(host.name())
         ? new HostKeyRetirement(context, all, keys.retirementRecord(Set.of())).announce(host)
@@ -69,8 +65,7 @@ public final class HostKeyRetirement {
   /** Records on the members that the key is retired. */
   public void record() {
     if (record != null) {
-      retirement.write(members, record);
-      context.hostOutcomes().markIncomplete(members.facts().keySet());
+      retirement.planRecord(members, record).apply();
     }
   }
 

@@ -1,0 +1,241 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.agent.resource.KafkaTopics;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.LiveStages;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.RunControl.PlannedPhases;
+import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.security.ClusterKeys.Reason;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Format;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes members refuse retired keys of hosts, with two rolling restarts. In the first, every host
+ * gets a new key; in the second, members stop accepting the old ones. A run that was interrupted
+ * continues from what the members were started with.
+ *
+ * <p>Restarts that would interrupt clients are left to a later install, with a warning. Only a
+ * higher security.renewal is refused then, like every edit of the inventory that needs a restart.
+ */
+public final class KeyRetirement implements LiveStages {
+  private static final String COMPONENT = SecuritySettings.NAME;
+  private static final String FIRST =
+      "locking old keys out takes two rolling restarts; in the first, every host gets a new key";
+  private static final String SECOND =
+      "second rolling restart to lock old keys out: members stop accepting them";
+
+  /** Stands for the second restart until the first has ended. */
+  private static final Stage EXPECTED_SECOND =
+      Stage.live(Timing.FOLLOW_UP, SECOND, Set.of(), () -> {});
+
+  private final RunControl run;
+  private boolean hasBegun;
+  private boolean hasRecorded;
+
+  /** Why the restarts cannot happen now, and what the user can do. */
+  private record Obstacle(String why, String action) {}
+
+  public KeyRetirement(RunControl run) {
+    this.run = run;
+  }
+
+  @Override
+  public PlanContext target(PlanContext present) {
+    ClusterKeys keys = ClusterKeys.of(present);
+    Reason reason = keys.due();
+    if (reason == null || isPostponed(reason, absentMembers(keys, present))) {
+      return present;
+    }
+    if (keys.isRestarting() || run.hasTransitions(present)) {
+      hasBegun = true;
+      note("after these changes, further rolling restarts may follow to lock the old keys out");
+      return present;
+    }
+    PlanContext next = keys.nextStage();
+    List<Phase> all = run.phases(next, run.changeableHosts(), run.selectedComponents());
+    if (reason != Reason.RENEWAL && isPostponed(reason, risks(run.plan(next, all)))) {
+      return present;
+    }
+    hasBegun = true;
+    note(keys.acceptsFormer() ? SECOND : FIRST);
+    return next;
+  }
+
+  @Override
+  public List<Stage> expect(PlanContext target, Collection<Resource> drifted, long bytesPerSecond) {
+    List<Stage> stages = new ArrayList<>(returnedHosts(target));
+    if (hasBegun && ClusterKeys.of(target).acceptsFormer()) {
+      stages.add(EXPECTED_SECOND);
+    }
+    return stages;
+  }
+
+  @Override
+  public List<Stage> due(Timing timing, PlanContext present) {
+    if (timing != Timing.FOLLOW_UP) {
+      return List.of();
+    }
+    List<Stage> record = returnedHosts(present);
+    return record.isEmpty() && hasBegun ? restarts(present) : record;
+  }
+
+  /** Carries out all rolling restarts that are due, unless they would change anything else. */
+  public void lockOut(PlanContext planContext) {
+    if (!SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      return;
+    }
+    PlanContext present = run.refreshFacts(planContext);
+    ClusterKeys keys = ClusterKeys.of(present);
+    Reason reason = keys.due();
+    if (reason != null
+        && !isPostponed(reason, absentMembers(keys, present))
+        && !isPostponed(reason, otherChanges(keys, present))) {
+      hasBegun = true;
+      hasRecorded = true;
+      run.followUp(COMPONENT, this, present);
+    }
+  }
+
+  private List<Stage> returnedHosts(PlanContext present) {
+    Resource record = hasRecorded ? null : ClusterKeys.of(present).recordWithoutMembers().orElse(null);
+    if (record == null) {
+      return List.of();
+    }
+    Runnable write =
+        () -> {
+          hasRecorded = true;
+          PlannedPhases plan = planRecord(present, record);
+          if (plan.hasDrift()) {
+            plan.finish();
+          }
+        };
+    String text = "the members record that a removed host has joined again";
+    return List.of(Stage.live(Timing.FOLLOW_UP, text, Set.of(), write));
+  }
+
+  private List<Stage> restarts(PlanContext present) {
+    ClusterKeys keys = ClusterKeys.of(present);
+    Reason reason = keys.due();
+    if (reason == null) {
+      note(
+          keys.canBeRefused()
+              ? "members refuse the old keys now"
+              : "hosts have new keys, but the old ones are still valid at the brokers");
+      return List.of();
+    }
+    if (keys.isRestarting()) {
+      throw run.refuse(
+          null,
+          reason.text(),
+          "some members have not restarted with their new keys",
+          "Run install, which continues from there.");
+    }
+    PlannedPhases plan = plan(keys, keys.nextStage());
+    if (reason == Reason.RENEWAL) {
+      run.stopAtError(plan.availabilityRisks());
+    } else if (isPostponed(reason, risks(plan))) {
+      return List.of();
+    }
+    String text = keys.acceptsFormer() ? SECOND : FIRST;
+    Stage next =
+        Stage.live(Timing.FOLLOW_UP, text, Set.copyOf(keys.members()), () -> restart(plan, reason));
+    return keys.acceptsFormer() ? List.of(next) : List.of(next, EXPECTED_SECOND);
+  }
+
+  private void restart(PlannedPhases plan, Reason reason) {
+    try {
+      plan.finish();
+    } catch (RuntimeException e) {
+      warn(reason, new Obstacle("the rolling restart stopped", "Run install, which continues it."));
+      throw e;
+    }
+  }
+
+  /** Plans the components that have keys, without their topics. */
+  private PlannedPhases plan(ClusterKeys keys, PlanContext planContext) {
+    return run.plan(
+        planContext,
+        run.phases(planContext, Set.copyOf(keys.members()), keys.services()).stream()
+            .map(phase -> phase.has(KafkaTopics.class) ? phase.with(Map.of()) : phase)
+            .toList());
+  }
+
+  /** A member that kept its old key would be locked out. */
+  private @Nullable Obstacle absentMembers(ClusterKeys keys, PlanContext planContext) {
+    List<String> absent =
+        keys.members().stream().filter(host -> !planContext.facts().containsKey(host)).toList();
+    if (!absent.isEmpty()) {
+      return new Obstacle(
+          "all members must restart, but this run lacks " + Format.shortList(absent),
+          "Run install when all hosts can be reached.");
+    }
+    boolean isComplete =
+        run.changeableHosts().containsAll(keys.members())
+            && run.selectedComponents().containsAll(keys.services());
+    return isComplete
+        ? null
+        : new Obstacle("all members must restart", "Run install without --limit and --only.");
+  }
+
+  private @Nullable Obstacle otherChanges(ClusterKeys keys, PlanContext planContext) {
+    return plan(keys, planContext).hasDrift()
+        ? new Obstacle(
+            "all members must restart, and some differ from the inventory in other ways, too",
+            "Run plan to see the differences, then install.")
+        : null;
+  }
+
+  private static @Nullable Obstacle risks(PlannedPhases plan) {
+    return plan.availabilityRisks().stream()
+        .filter(risk -> risk.level() == Level.ERROR)
+        .findFirst()
+        .map(
+            risk ->
+                new Obstacle(
+                    "all members must restart, which is not safe now: " + risk.seen(),
+                    risk.action() + " Then run install."))
+        .orElse(null);
+  }
+
+  /** Warns if there is an obstacle, and returns whether there is one. */
+  private boolean isPostponed(Reason reason, @Nullable Obstacle obstacle) {
+    if (obstacle != null) {
+      warn(reason, obstacle);
+    }
+    return obstacle != null;
+  }
+
+  private void warn(Reason reason, Obstacle obstacle) {
+    String check = ClusterKeys.CHECK;
+    run.report(
+        new Event.Finding(
+            null, check, Level.WARNING, reason.text(), obstacle.why(), obstacle.action(), false));
+  }
+
+  /** Plans a record for the members that this run may change. */
+  PlannedPhases planRecord(PlanContext planContext, Resource record) {
+    Map<String, List<Resource>> resources = new LinkedHashMap<>();
+    ClusterKeys.of(planContext).members().stream()
+        .filter(planContext.facts()::containsKey)
+        .filter(run.changeableHosts()::contains)
+        .forEach(host -> resources.put(host, List.of(record)));
+    return run.plan(
+        planContext, List.of(new Phase(COMPONENT, "Record", resources)));
+  }
+
+  void note(String text) {
+    run.note(null, COMPONENT, text);
+  }
+}
