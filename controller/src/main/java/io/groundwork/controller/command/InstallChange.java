@@ -1,22 +1,18 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.engine.StageList;
 import io.groundwork.controller.component.LiveStages;
-import io.groundwork.controller.component.Stage.Timing;
-import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageList;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What install is about to do; plan shows the same. */
-record InstallChange(ClusterPlan plan, InstallMoves moves, StageList stages)
-    implements IntendedChange {
+record InstallChange(ClusterPlan plan, StageList stages) implements IntendedChange {
   /**
    * Plans it. Changes nothing.
    *
@@ -24,30 +20,35 @@ record InstallChange(ClusterPlan plan, InstallMoves moves, StageList stages)
    */
   static InstallChange of(RunContext context, PlanContext hosts, long throttle) {
     StageList stages = new StageList(context);
-    PlanContext target = hosts;
-    for (LiveStages each : stages.live()) {
-      target = each.target(target);
-    }
-    PendingStages pending = new PendingStages(context, target);
-    ClusterPlan plan = pending.planWithPreview(new LiveCheckRunner(context).installPhases(target));
-    pending.stages().stream()
-        .filter(stage -> plan.hasDrift() || stage.timing() == Timing.MAINTENANCE)
-        .forEach(pending::requireWithinScope);
-    return new InstallChange(plan, new InstallMoves(context, plan, throttle), stages.expect(plan, throttle));
+    return new InstallChange(stages.plan(hosts, throttle), stages);
   }
 
   @Override
   public List<Finding> ownFindings() {
-    return moves.report();
+    return stages.live().stream().flatMap(each -> each.review().stream()).toList();
   }
 
   @Override
   public List<Finding> membersWithoutData(NodeQueries nodeQueries) {
-    return moves.membersWithoutData(plan);
+    return IntendedChange.super.membersWithoutData(nodeQueries).stream()
+        .filter(member -> stages.live().stream().noneMatch(each -> each.restoresData(member)))
+        .toList();
   }
 
+  /** Only the errors that the preparations leave count. What they remove is no accepted risk. */
   @Override
   public List<Finding> availabilityRisks(NodeQueries nodeQueries) {
-    return moves.availabilityRisks(plan);
+    List<Finding> now = IntendedChange.super.availabilityRisks(nodeQueries);
+    NodeQueries later = nodeQueries;
+    for (LiveStages each : stages.live()) {
+      later = each.afterPreparations(later);
+    }
+    if (later.equals(nodeQueries) || now.stream().noneMatch(RunContext::isError)) {
+      return now;
+    }
+    return Stream.concat(
+            now.stream().filter(risk -> !RunContext.isError(risk)),
+            IntendedChange.super.availabilityRisks(later).stream().filter(RunContext::isError))
+        .toList();
   }
 }

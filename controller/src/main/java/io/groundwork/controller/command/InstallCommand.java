@@ -1,19 +1,13 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.GateRunner;
-import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.PendingTakeovers;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
@@ -30,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -145,77 +138,39 @@ public final class InstallCommand extends HostCommand {
   @Override
   public void run(RunContext context) {
     Preflight preflight = new Preflight(context);
-    PlanContext suitable = preflight.prepareWithAbsentMembers(Access.CHANGE);
-    if (savedPlan != null) {
-      suitable = savedPlan.withSavedRandomValues(suitable);
-    }
-    preflight.reportVulnerabilities(suitable);
-    context.cancellation().throwIfCancelled();
     ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL, renamedFrom);
-    InstallChange checked =
-        preflight.observe(
-            suitable, hosts -> review.require(hosts, fit -> plan(context, fit)));
-    ClusterPlan plan = checked.plan();
-    InstallMoves moves = checked.moves();
-    LibrdkafkaWarning.report(context, plan);
-    PlanContext planContext = plan.planContext();
-    GateRunner gateRunner = context.gateRunner(plan.phaseList());
-    LiveCheckRunner liveChecks = new LiveCheckRunner(context);
-    if (plan.hasDrift()) {
-      review.confirm(consent, announce(context, checked, new PendingStages(context, planContext)));
-      plan = moves.beforeRestarts(plan);
-      planContext = plan.planContext();
-      boolean hasStages = !new PendingStages(context, planContext).stages().isEmpty();
-      StageRunner runner = new StageRunner(context, gateRunner);
-      planContext = runner.runPlanned(checked.stages(), Timing.TRANSITION, planContext);
-      planContext = runner.runPlanned(checked.stages(), Timing.MAINTENANCE, planContext);
-      if (hasStages) {
-        plan =
-            new Planner(context)
-                .plan(new LiveCheckRunner(context).installPhases(planContext), planContext);
-        gateRunner = context.gateRunner(plan.phaseList());
-      }
-      plan.report(context, false);
-      moves.apply(plan, gateRunner);
-      liveChecks.checkAfterChange(plan);
-    } else {
-      review.confirm(consent);
-      moves.finishInterrupted();
-      plan.report(context, false);
-      plan.markUnchanged(context);
-      LiveCheckRunner.PendingChecks reports = liveChecks.begin(plan.phaseList(), planContext);
-      boolean isOpen = false;
-      try {
-        new LiveVerification(gateRunner)
-            .requireOpen(plan.phaseList(), planContext, context.hostOutcomes());
-        isOpen = true;
-      } finally {
-        reports.finish(isOpen);
-      }
-    }
-    var unused = new StageRunner(context).runLive(checked.stages(), Timing.FOLLOW_UP, context.refreshFacts(planContext));
-    endpoints(context, planContext);
+    PlanContext reached = withSavedValues(preflight.prepareWithAbsentMembers(Access.CHANGE));
+    preflight.reportVulnerabilities(reached);
+    InstallChange change =
+        preflight.observe(reached, hosts -> review.require(hosts, fit -> plan(context, fit)));
+    LibrdkafkaWarning.report(context, change.plan());
+    review.confirm(consent, announce(context, change));
+    new StageRunner(context).install(change.plan(), change.stages());
+    endpoints(context, change.plan().planContext());
+  }
+
+  private PlanContext withSavedValues(PlanContext hosts) {
+    return savedPlan == null ? hosts : savedPlan.withSavedRandomValues(hosts);
   }
 
   /** Reports what will change, and returns the sentences that need consent. */
-  private List<String> announce(RunContext context, InstallChange checked, PendingStages pending) {
-    ClusterPlan plan = checked.plan();
+  private List<String> announce(RunContext context, InstallChange change) {
+    ClusterPlan plan = change.plan();
+    change.stages().report();
+    if (!plan.hasDrift()) {
+      return List.of();
+    }
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
     Event.PlannedChanges changes =
         new PlanOverview(plan, planEffects, RestartTimes.of(context))
             .report(context.runInputs().events());
     CorrectedPasswords.report(plan, context.runInputs().events());
     PendingTakeovers.announce(context, plan);
-    boolean isInterrupting = changes.components().stream().anyMatch(ComponentChange::oneAtATime);
-    List<String> question = new ArrayList<>();
-    if (isInterrupting || !pending.stages().isEmpty()) {
-      question.add("Members of a running cluster will restart.");
-    }
-    pending
-        .stages()
-        .forEach(stage -> Stream.ofNullable(stage.consequence()).forEach(question::add));
-    if (checked.moves().changesReplicas()) {
-      question.add("Topics will get another number of replicas.");
+    List<String> question = new ArrayList<>(change.stages().consequences());
+    if (changes.components().stream().anyMatch(ComponentChange::oneAtATime)
+        || change.stages().expects(Timing.TRANSITION)
+        || change.stages().expects(Timing.MAINTENANCE)) {
+      question.add(0, "Members of a running cluster will restart.");
     }
     return savedPlan == null ? question : List.of();
   }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.security.LibrdkafkaWarning;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
@@ -82,14 +83,10 @@ public final class PlanCommand extends HostCommand {
     ClusterPlan plan = measured.change().plan();
     plan.report(context, true);
     plan.markUnchanged(context);
-    PendingStages pending = new PendingStages(context, plan.planContext());
-    pending
+    new PendingStages(context, plan.planContext())
         .outlooks()
-        .forEach(
-            (component, text) -> context.report(List.of(new Event.Note(null, component, text))));
-    pending
-        .stages()
-        .forEach(stage -> context.report(List.of(new Event.Note(null, "", stage.text()))));
+        .forEach((component, text) -> context.note(null, component, text));
+    measured.change().stages().report();
     LibrdkafkaWarning.report(context, plan);
     PlanEffects planEffects =
         new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());
@@ -106,7 +103,7 @@ public final class PlanCommand extends HostCommand {
     new LiveCheckRunner(context).reportOverrides(plan);
     if (out == null) {
       // A saved plan holds only what install compares again: resources.
-      measured.change().moves().reportInterrupted();
+      measured.change().stages().live().forEach(LiveStages::reportUnfinished);
     }
   }
 
@@ -120,10 +117,7 @@ public final class PlanCommand extends HostCommand {
 
   private static MeasuredPlan look(RunContext context, ChangeReview review, PlanContext hosts) {
     InstallChange change =
-        review.show(
-            hosts,
-            fit ->
-                InstallChange.of(context, fit, ByteRate.DEFAULT));
+        review.show(hosts, fit -> InstallChange.of(context, fit, ByteRate.DEFAULT));
     return new MeasuredPlan(change, measureUploadSpeed(context, change.plan()));
   }
 

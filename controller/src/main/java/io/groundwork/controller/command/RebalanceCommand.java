@@ -1,6 +1,5 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.rebalance.RebalanceOperation;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

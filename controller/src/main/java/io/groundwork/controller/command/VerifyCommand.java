@@ -1,7 +1,7 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.rebalance.InstallMoves;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.DataDiskUsage;
@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageList;
 import io.groundwork.controller.engine.review.ComponentChecks;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
@@ -69,7 +70,10 @@ public final class VerifyCommand extends HostCommand {
     plan.report(context, true);
     plan.markUnchanged(context);
     if (closed.isEmpty()) {
-      new InstallMoves(context, plan, ByteRate.DEFAULT).reportInterrupted();
+      new StageList(context)
+          .expect(plan, ByteRate.DEFAULT)
+          .live()
+          .forEach(LiveStages::reportUnfinished);
     }
     if (closed.isEmpty()) {
       closed.addAll(liveVerification.checkWriting(plan.phaseList()));

@@ -1,6 +1,5 @@
 package io.groundwork.controller.engine;
 
-import java.util.stream.Stream;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Link;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The drift of every host that may be changed.

@@ -85,9 +85,14 @@ public final class LiveCheckRunner {
     return new PendingChecks(planContext, checks);
   }
 
-  /** Runs all checks of the running services, after a run has passed its gates. */
-  public void checkAfterChange(ClusterPlan plan) {
-    begin(plan.phaseList(), new Preflight(context).refreshFacts(plan.planContext())).finish(true);
+  /**
+   * Runs all checks of the running services, after a run has passed its gates, and returns the new
+   * facts.
+   */
+  public PlanContext checkAfterChange(ClusterPlan plan) {
+    PlanContext present = context.refreshFacts(plan.planContext());
+    begin(plan.phaseList(), present).finish(true);
+    return present;
   }
 
   /** Checks that have begun. */

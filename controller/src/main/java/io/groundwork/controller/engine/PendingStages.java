@@ -32,6 +32,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
   /** A stage with the component that asks for it. */
   record Entry(String component, Stage stage) {}
 
+  /** Returns the stages in the order of the playbook. */
   List<Entry> all() {
     List<Entry> all = new ArrayList<>();
     clusters()
@@ -61,11 +62,6 @@ public record PendingStages(RunContext context, PlanContext planContext) {
     }
     return stage.timing() == Timing.TRANSITION
         || planContext.hostsWith(component).stream().anyMatch(h -> changeable.contains(h.name()));
-  }
-
-  /** Returns the stages in the order of the playbook. */
-  public List<Stage> stages() {
-    return all().stream().map(Entry::stage).toList();
   }
 
   /** Checks whether a cluster must go through intermediate states. */
@@ -116,7 +112,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
    *
    * @throws InvalidInputException if --limit or --only excludes a part
    */
-  public void requireWithinScope(Stage stage) {
+  void requireWithinScope(Stage stage) {
     if (!context.scope().changeableHosts().containsAll(stage.hosts())) {
       throw new InvalidInputException(
           "--limit",
@@ -138,7 +134,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
    * Plans these phases followed by the resources of the tasks, so that the plan shows them. With
    * tasks, that plan must not be applied: it has neither their gates nor the drains.
    */
-  public ClusterPlan planWithPreview(PhaseList phaseList) {
+  ClusterPlan planWithPreview(PhaseList phaseList) {
     List<Phase> phases = new ArrayList<>(phaseList.phases());
     for (Stage.Task task : all().stream().flatMap(each -> each.stage().tasks().stream()).toList()) {
       var resources = new LinkedHashMap<>(task.phase().resourcesByHost());

@@ -1,15 +1,13 @@
 package io.groundwork.controller.engine;
 
-import java.util.Set;
-import java.util.Map;
-import io.groundwork.controller.component.Step;
-import io.groundwork.controller.component.Stage.Timing;
-import io.groundwork.controller.component.RunControl;
-import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveStages;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
@@ -18,6 +16,8 @@ import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,8 @@ public record RunContext(
     HostExecutor executor,
     SessionPool sessionPool,
     HostOutcomes hostOutcomes,
-    Cancellation cancellation) implements RunControl {
+    Cancellation cancellation)
+    implements RunControl {
 
   /** Shorter waits are not reported, because they would not be visible in the timeline. */
   private static final long SHORTEST_WAIT_MILLIS = 2;
@@ -142,7 +143,8 @@ public record RunContext(
 
   @Override
   public List<Phase> phases(PlanContext planContext, Set<String> hosts, Set<String> components) {
-    return PhaseList.of(runInputs.playbook(), runInputs.components(), planContext, hosts, components)
+    return PhaseList.of(
+            runInputs.playbook(), runInputs.components(), planContext, hosts, components)
         .phases();
   }
 

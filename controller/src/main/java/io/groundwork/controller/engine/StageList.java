@@ -13,7 +13,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The numbered stages of one install. The list is a forecast: the components are asked again when
@@ -24,7 +26,8 @@ public final class StageList {
   static final Entry PHASES =
       new Entry(
           "",
-          Stage.live(Timing.PHASES, "the hosts get the state of the inventory", Set.of(), () -> {}));
+          Stage.live(
+              Timing.PHASES, "the hosts get the state of the inventory", Set.of(), () -> {}));
 
   private final RunContext context;
   private final Map<String, LiveStages> live;
@@ -49,10 +52,24 @@ public final class StageList {
   }
 
   /**
-   * Lists the stages around a plan. Changes nothing.
+   * Plans an install, and lists its stages. Changes nothing.
    *
    * @param bytesPerSecond the rate at which a member may copy data
    */
+  public ClusterPlan plan(PlanContext present, long bytesPerSecond) {
+    PlanContext target = present;
+    for (LiveStages each : live()) {
+      target = each.target(target);
+    }
+    PendingStages pending = new PendingStages(context, target);
+    ClusterPlan plan = pending.planWithPreview(new LiveCheckRunner(context).installPhases(target));
+    (plan.hasDrift() ? pending.all() : pending.at(Timing.MAINTENANCE))
+        .forEach(each -> pending.requireWithinScope(each.stage()));
+    expect(plan, bytesPerSecond);
+    return plan;
+  }
+
+  /** Lists the stages around a plan that exists already. */
   public StageList expect(ClusterPlan plan, long bytesPerSecond) {
     if (plan.hasDrift()) {
       expected.addAll(new PendingStages(context, plan.planContext()).all());
@@ -68,13 +85,18 @@ public final class StageList {
     return this;
   }
 
-  /** Returns the expected stages in their order. */
-  public List<Stage> stages() {
-    return expected.stream().map(Entry::stage).toList();
+  private Stream<Stage> stages() {
+    return expected.stream().map(Entry::stage);
   }
 
-  boolean expects(Timing timing) {
-    return stages().stream().anyMatch(stage -> stage.timing() == timing);
+  /** Returns what cannot be taken back after the expected stages, in sentences. */
+  public List<String> consequences() {
+    return stages().map(Stage::consequence).filter(Objects::nonNull).distinct().toList();
+  }
+
+  /** Checks whether the list has a stage of this timing. */
+  public boolean expects(Timing timing) {
+    return stages().anyMatch(stage -> stage.timing() == timing);
   }
 
   /** Reports the list, unless the phases are all that it has. */
@@ -101,7 +123,7 @@ public final class StageList {
   Entry begin(List<Entry> due) {
     Entry first = due.get(0);
     long later =
-        stages().stream().filter(each -> each.timing().compareTo(first.stage().timing()) > 0).count();
+        stages().filter(each -> each.timing().compareTo(first.stage().timing()) > 0).count();
     long all = Math.max(expected.size(), begun + due.size() + later);
     begun++;
     if (all > 1 || !first.equals(PHASES)) {

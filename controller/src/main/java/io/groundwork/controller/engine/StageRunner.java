@@ -1,16 +1,17 @@
 package io.groundwork.controller.engine;
 
-import java.util.Objects;
-import java.util.Map;
-import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.component.RunControl;
-import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Stage.Timing;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PendingStages.Entry;
+import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -59,11 +60,75 @@ public final class StageRunner {
     context.cancellation().throwIfCancelled();
   }
 
+  /** Runs all stages of an install. Without drift, only the gates that read are checked. */
+  public void install(ClusterPlan plan, StageList stages) {
+    PlanContext present = plan.hasDrift() ? change(plan, stages) : verify(plan, stages);
+    var unused = runLive(stages, Timing.FOLLOW_UP, present);
+  }
+
+  private PlanContext change(ClusterPlan reviewed, StageList stages) {
+    ClusterPlan plan = reviewed;
+    PlanContext present = runLive(stages, Timing.PREPARATION, plan.planContext());
+    if (stages.begun() > 0 || stages.expects(Timing.PREPARATION)) {
+      // The review has counted on the preparations.
+      plan = planAgain(present);
+      context.stopAtError(new Planned(context, plan).membersWithoutData());
+    }
+    // A diagnosis needs the files of all services, also of those that a stage leaves alone.
+    StageRunner early = new StageRunner(context, context.gateRunner(reviewed.phaseList()));
+    int prepared = stages.begun();
+    present = early.runPlanned(stages, Timing.TRANSITION, present);
+    present = early.runPlanned(stages, Timing.MAINTENANCE, present);
+    if (stages.begun() > prepared || stages.expects(Timing.MAINTENANCE)) {
+      plan = planAgain(present);
+    }
+    plan.report(context, false);
+    new StageRunner(context, context.gateRunner(plan.phaseList())).applyPhases(plan, stages);
+    return new LiveCheckRunner(context).checkAfterChange(plan);
+  }
+
+  private PlanContext verify(ClusterPlan plan, StageList stages) {
+    PlanContext present = runLive(stages, Timing.PREPARATION, plan.planContext());
+    plan.report(context, false);
+    plan.markUnchanged(context);
+    var reports = new LiveCheckRunner(context).begin(plan.phaseList(), present);
+    boolean isOpen = false;
+    try {
+      new LiveVerification(gateRunners.apply(plan.phaseList()))
+          .requireOpen(plan.phaseList(), present, context.hostOutcomes());
+      isOpen = true;
+    } finally {
+      reports.finish(isOpen);
+    }
+    // A plan for a follow-up has anticipated its facts.
+    return stages.expects(Timing.FOLLOW_UP) ? context.refreshFacts(present) : present;
+  }
+
+  private ClusterPlan planAgain(PlanContext present) {
+    return new Planner(context).plan(new LiveCheckRunner(context).installPhases(present), present);
+  }
+
+  private void applyPhases(ClusterPlan plan, StageList stages) {
+    var unused = stages.begin(List.of(StageList.PHASES));
+    List<Phase> phases = plan.phaseList().phases();
+    OptionalInt pause =
+        stages.live().stream().flatMapToInt(each -> each.pauseBefore(phases).stream()).min();
+    if (pause.isEmpty()) {
+      finish(plan);
+      return;
+    }
+    PlanContext planned = plan.planContext();
+    int first = pause.getAsInt();
+    apply(first == phases.size() ? plan : plan(planned, phases.subList(0, first)));
+    var unusedFacts = runLive(stages, Timing.AFTER_RESTARTS, context.refreshFacts(planned));
+    finish(plan(planned, phases.subList(first, phases.size())));
+  }
+
   /**
    * Runs the stages of a timing that follow from the facts, and returns the facts afterwards. They
    * are planned together, because an earlier one may establish what a later one must prove.
    */
-  public PlanContext runPlanned(StageList stages, Timing timing, PlanContext present) {
+  private PlanContext runPlanned(StageList stages, Timing timing, PlanContext present) {
     PendingStages pending = new PendingStages(context, present);
     List<Entry> due = pending.at(timing);
     due.forEach(each -> pending.requireWithinScope(each.stage()));
@@ -76,7 +141,7 @@ public final class StageRunner {
   }
 
   /** Asks for the stages that are due, applies the first, reads the facts again, and repeats. */
-  public PlanContext runLive(StageList stages, Timing timing, PlanContext first) {
+  PlanContext runLive(StageList stages, Timing timing, PlanContext first) {
     PlanContext present = first;
     for (List<Entry> due = stages.due(timing, present);
         !due.isEmpty();

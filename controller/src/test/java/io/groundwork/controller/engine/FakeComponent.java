@@ -11,11 +11,13 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
@@ -28,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +89,7 @@ public class FakeComponent implements Component {
           startFindings.forEach(into::add);
         }
       };
+  public Function<RunControl, LiveStages> liveStages = run -> LiveStages.NONE;
 
   private FakeComponent(String name) {
     this.name = name;
@@ -157,6 +161,11 @@ public class FakeComponent implements Component {
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return liveChecks;
+  }
+
+  @Override
+  public LiveStages liveStages(RunControl run) {
+    return liveStages.apply(run);
   }
 
   @Override

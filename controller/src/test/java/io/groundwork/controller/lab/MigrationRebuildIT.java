@@ -35,7 +35,7 @@ class MigrationRebuildIT {
 
   private CommandOutput loseAndContinue() throws InterruptedException {
     RunningCommand first = Migrations.start(inventory("migrating"));
-    first.awaitOutput(Pattern.compile("the brokers leave ZooKeeper"));
+    first.awaitOutput(Pattern.compile("stage \\d of \\d: the brokers leave ZooKeeper"));
     first.kill();
     first.await(Migrations.LIMIT);
     lab.script("reimage", "node1").expectExit(0);

@@ -1,10 +1,10 @@
 package io.groundwork.controller.command.remove;
 
-import io.groundwork.controller.command.rebalance.PartitionRebalance;
-import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;

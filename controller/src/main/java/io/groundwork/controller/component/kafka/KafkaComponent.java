@@ -12,12 +12,14 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ProgramDirectory;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.UnitSandbox;
@@ -49,6 +51,7 @@ import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.migration.MigrationOutlook;
 import io.groundwork.controller.component.kafka.migration.MigrationValidation;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
+import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
@@ -181,6 +184,11 @@ public final class KafkaComponent implements MemberComponent {
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return new KafkaLiveChecks(planContext, Broker.NAME);
+  }
+
+  @Override
+  public LiveStages liveStages(RunControl run) {
+    return new ReplicaMoveStages(run);
   }
 
   @Override

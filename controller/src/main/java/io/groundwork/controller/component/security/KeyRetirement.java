@@ -109,7 +109,8 @@ public final class KeyRetirement implements LiveStages {
   }
 
   private List<Stage> returnedHosts(PlanContext present) {
-    Resource record = hasRecorded ? null : ClusterKeys.of(present).recordWithoutMembers().orElse(null);
+    Resource record =
+        hasRecorded ? null : ClusterKeys.of(present).recordWithoutMembers().orElse(null);
     if (record == null) {
       return List.of();
     }

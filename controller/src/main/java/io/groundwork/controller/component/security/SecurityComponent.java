@@ -1,18 +1,18 @@
 package io.groundwork.controller.component.security;
 
-import io.groundwork.controller.component.RunControl;
-import io.groundwork.controller.component.LiveStages;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PortCheck;
 import io.groundwork.controller.component.PortCheck.PlannedPort;
 import io.groundwork.controller.component.PortConflict;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.SettingProblems;
 import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.inventory.ComponentSchema;

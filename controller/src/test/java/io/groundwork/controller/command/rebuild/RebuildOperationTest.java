@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaTopics;
+import io.groundwork.agent.resource.KafkaTopics.Part;
+import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Findings;
@@ -17,7 +20,6 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
@@ -218,8 +220,9 @@ class RebuildOperationTest {
   void topicsAreLeftToInstall() {
     scenario.host("c", "keeper", "kafka");
     markReinstalled("c");
-    File topics = file("/topics");
-    scenario.phase(scenario.component("kafka", "kafka"), TopicPhases.AFTER_RESTARTS, topics);
+    KafkaTopics topics =
+        new KafkaTopics("kafka.service", "c:9092", Route.OWN_BROKER, Part.ALL, List.of());
+    scenario.phase(scenario.component("kafka", "kafka"), "Topics", topics);
     scenario.nodes.get("c").differs(topics, "retention");
     run(NEW);
 

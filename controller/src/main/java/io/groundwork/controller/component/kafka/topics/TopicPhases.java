@@ -16,15 +16,14 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Defines the phases that create and change the topics of the inventory. */
 public final class TopicPhases {
   /** The title of the phase that changes the settings of existing topics before any restart. */
-  public static final String BEFORE_RESTARTS = "Topic settings";
+  private static final String BEFORE_RESTARTS = "Topic settings";
 
   /** The title of the phase that does the rest, once all brokers run as the inventory says. */
-  public static final String AFTER_RESTARTS = "Topics";
+  private static final String AFTER_RESTARTS = "Topics";
 
   private final Brokers brokers;
   private final List<WantedTopic> topics;
@@ -72,8 +71,12 @@ public final class TopicPhases {
 
   /** Checks whether a phase changes topics. */
   public static boolean changesTopics(Phase phase) {
-    return phase.component().equals(Broker.NAME)
-        && Set.of(BEFORE_RESTARTS, AFTER_RESTARTS).contains(phase.title());
+    return phase.has(KafkaTopics.class);
+  }
+
+  /** Checks whether a phase is the one after all restarts, also if --limit has emptied it. */
+  public static boolean followsRestarts(Phase phase) {
+    return phase.gates().stream().anyMatch(TopicsReady.class::isInstance);
   }
 
   /**

@@ -1,6 +1,6 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
-import static io.groundwork.controller.command.rebalance.FakeReplicas.MB;
+import static io.groundwork.controller.component.kafka.moves.FakeReplicas.MB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;

@@ -1,6 +1,6 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PartitionPlacement;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PartitionPlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;

@@ -1,13 +1,13 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
-import static io.groundwork.controller.command.rebalance.FakeReplicas.MB;
+import static io.groundwork.controller.component.kafka.moves.FakeReplicas.MB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.controller.command.rebalance.DroppedDirectories.Way;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.moves.DroppedDirectories.Way;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FindingText;

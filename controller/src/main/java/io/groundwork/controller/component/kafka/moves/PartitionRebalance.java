@@ -1,13 +1,13 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
-import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class PartitionRebalance {
   /** The number of moves that are listed one by one before the user is asked for consent. */
   private static final int TOLD = 100;
 
-  private final RunContext context;
+  private final RunControl context;
   private final PartitionMoveSteps reassignmentGates;
   private final long bytesPerSecond;
   private final boolean dryRun;
@@ -30,7 +30,7 @@ public final class PartitionRebalance {
   private List<PlannedMove> steps = List.of();
 
   public PartitionRebalance(
-      RunContext context,
+      RunControl context,
       PartitionMoveSteps reassignmentGates,
       long bytesPerSecond,
       boolean dryRun) {
@@ -51,7 +51,7 @@ public final class PartitionRebalance {
    * @param brokers ids of the brokers that will hold partitions
    * @return the number of partitions that change
    */
-  int plan(Set<Integer> brokers) {
+  public int plan(Set<Integer> brokers) {
     Answer.Layout layout = awaitSettledLayout();
     refuseUnknownBrokers(layout);
     report(of(layout, brokers));
@@ -63,7 +63,7 @@ public final class PartitionRebalance {
    *
    * @return the number of partitions that change
    */
-  int planByBytes() {
+  public int planByBytes() {
     Answer.Layout layout = awaitSettledLayout();
     refuseUnknownBrokers(layout);
     List<BrokerDisks> disks = disks();
@@ -89,7 +89,7 @@ public final class PartitionRebalance {
     for (Broker broker : reassignmentGates.brokers().all()) {
       BrokerDisks disks;
       try {
-        disks = BrokerDisks.read(reassignmentGates.brokers(), broker, context.sessionPool());
+        disks = BrokerDisks.read(reassignmentGates.brokers(), broker, context.nodeQueries());
       } catch (UnreadableException e) {
         throw context.refuse(
             broker.name(),
@@ -186,7 +186,7 @@ public final class PartitionRebalance {
   private boolean mayBeThrottled() {
     try {
       Answer.Throttled own =
-          new ReplicaSteps(reassignmentGates.brokers()).throttles(context.sessionPool());
+          new ReplicaSteps(reassignmentGates.brokers()).throttles(context.nodeQueries());
       return !own.brokers().isEmpty() || !own.topics().isEmpty();
     } catch (UnreadableException e) {
       return true; // The step that removes them asks again, and reports a failure.
@@ -212,7 +212,7 @@ public final class PartitionRebalance {
     }
     if (!dryRun) {
       // Checks once, without waiting: this run does nothing that would open a closed gate.
-      context.gateRunner().withShortTimeouts().requireOpen(reassignmentGates.healthGates());
+      context.requireOpenNow(reassignmentGates.healthGates());
     }
     return layout;
   }

@@ -1,10 +1,10 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;

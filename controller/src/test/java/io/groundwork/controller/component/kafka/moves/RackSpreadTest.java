@@ -1,8 +1,8 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PartitionPlacement;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PartitionPlacement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,7 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Operation;

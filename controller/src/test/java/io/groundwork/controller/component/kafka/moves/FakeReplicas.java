@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
@@ -11,7 +11,7 @@ import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks.LogDisk;
 import io.groundwork.controller.fixture.FakeQueries;

@@ -1,10 +1,10 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
-import io.groundwork.controller.command.rebalance.DiskSpace.NoRoomException;
-import io.groundwork.controller.command.rebalance.DiskSpace.Volume;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.NoRoomException;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.Volume;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.Comparator;

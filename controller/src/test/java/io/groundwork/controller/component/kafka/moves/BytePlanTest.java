@@ -1,9 +1,9 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
-import static io.groundwork.controller.command.rebalance.FakeReplicas.MB;
+import static io.groundwork.controller.component.kafka.moves.FakeReplicas.MB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,12 +1,9 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.LogDirectories.StoredReplica;
-import io.groundwork.controller.command.rebalance.DiskSpace.NoRoomException;
-import io.groundwork.controller.command.rebalance.DiskSpace.Volume;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -14,6 +11,9 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.NoRoomException;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.Volume;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.report.Format;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -170,6 +171,11 @@ record DroppedDirectories(
             + " ("
             + Format.bytes(bytes)
             + ")");
+  }
+
+  /** Returns the names of the brokers' hosts. */
+  static Set<String> hosts(List<DroppedDirectories> changes) {
+    return changes.stream().map(each -> each.broker().name()).collect(Collectors.toSet());
   }
 
   /** Returns the former and the new directories, the former first. */

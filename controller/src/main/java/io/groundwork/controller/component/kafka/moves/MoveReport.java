@@ -1,13 +1,13 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.resource.Difference;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
-import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 final class MoveReport {
   private static final int TOLD_PERCENT = 10;
 
-  private final RunContext context;
+  private final RunControl context;
   private final PartitionMoveSteps reassignmentGates;
   private long all;
   private long toldTenth = -1;
 
-  MoveReport(RunContext context, PartitionMoveSteps reassignmentGates) {
+  MoveReport(RunControl context, PartitionMoveSteps reassignmentGates) {
     this.context = context;
     this.reassignmentGates = reassignmentGates;
   }
@@ -36,7 +36,7 @@ final class MoveReport {
     int on = plannedMove.receivers().stream().findFirst().orElse(move.to().get(0));
     String host = reassignmentGates.hosts().getOrDefault(on, reassignmentGates.queryHost());
     if (outcome == Outcome.CHANGED) {
-      context.hostOutcomes().markChanged(host);
+      context.markChanged(host);
     }
     List<Difference> differences = new ArrayList<>();
     if (!move.from().equals(move.to())) {
@@ -47,17 +47,18 @@ final class MoveReport {
         .forEach(
             (id, path) -> differences.add(new Difference("directory on broker " + id, "", path)));
     String name = "partition " + move + " (" + Format.bytes(plannedMove.copiedBytes()) + ")";
-    add(new Event.ResourceDone(host, Broker.NAME, "Move", name, outcome, differences, 0, null));
+    context.report(
+        new Event.ResourceDone(host, Broker.NAME, "Move", name, outcome, differences, 0, null));
   }
 
   /** Reports the throttles that an interrupted install has left, as removed or to be removed. */
   void leftThrottles(Outcome outcome) {
     String host = reassignmentGates.queryHost();
     if (outcome == Outcome.CHANGED) {
-      context.hostOutcomes().markChanged(host);
+      context.markChanged(host);
     }
     List<Difference> differences = List.of(new Difference("throttles", "set", "removed"));
-    add(
+    context.report(
         new Event.ResourceDone(
             host,
             Broker.NAME,
@@ -70,7 +71,7 @@ final class MoveReport {
   }
 
   void note(String text) {
-    add(new Event.Note(null, Broker.NAME, text));
+    context.note(null, Broker.NAME, text);
   }
 
   /** Begins to report the progress of moves that copy this many bytes. */
@@ -98,15 +99,11 @@ final class MoveReport {
     String text =
         "partitions moving: %d, %s of %s left to copy"
             .formatted(moving, Format.bytes(left), Format.bytes(all));
-    add(new Event.Progress(reassignmentGates.queryHost(), Broker.NAME + ": " + text));
+    context.report(new Event.Progress(reassignmentGates.queryHost(), Broker.NAME + ": " + text));
     long tenth = all == 0 ? 0 : (all - left) * 100 / all / TOLD_PERCENT;
     if (tenth > toldTenth && all > 0) {
       toldTenth = tenth;
       note(text);
     }
-  }
-
-  private void add(Event event) {
-    context.runInputs().events().add(event);
   }
 }

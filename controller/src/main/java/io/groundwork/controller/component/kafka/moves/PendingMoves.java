@@ -1,15 +1,15 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.controller.command.rebalance.DiskSpace.NoRoomException;
-import io.groundwork.controller.command.rebalance.DroppedDirectories.Way;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.NoRoomException;
+import io.groundwork.controller.component.kafka.moves.DroppedDirectories.Way;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;

@@ -1,9 +1,9 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LogDirectories.StoredReplica;
-import io.groundwork.controller.command.rebalance.DiskSpace.Volume;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.moves.DiskSpace.Volume;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;

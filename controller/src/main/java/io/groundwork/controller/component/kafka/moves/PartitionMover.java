@@ -1,18 +1,15 @@
-package io.groundwork.controller.command.rebalance;
+package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaPlace;
-import io.groundwork.controller.command.rebalance.ReassignmentPlan.PlannedMove;
-import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicasPlaced;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import java.time.Duration;
@@ -38,7 +35,7 @@ final class PartitionMover {
    */
   private static final int SLOWER = 4;
 
-  private final RunContext context;
+  private final RunControl context;
   private final PartitionMoveSteps reassignmentGates;
   private final long bytesPerSecond;
   private final Scope scope;
@@ -54,7 +51,7 @@ final class PartitionMover {
   }
 
   PartitionMover(
-      RunContext context, PartitionMoveSteps reassignmentGates, long bytesPerSecond, Scope scope) {
+      RunControl context, PartitionMoveSteps reassignmentGates, long bytesPerSecond, Scope scope) {
     this.context = context;
     this.reassignmentGates = reassignmentGates;
     this.bytesPerSecond = bytesPerSecond;
@@ -66,7 +63,7 @@ final class PartitionMover {
   /** Returns the current placement of all partitions. */
   Answer.Layout layout() {
     List<Answer.Layout> seen = new ArrayList<>();
-    pass(List.of(reassignmentGates.locationGate(seen::add)));
+    context.requireOpen(List.of(reassignmentGates.locationGate(seen::add)));
     return seen.get(seen.size() - 1);
   }
 
@@ -102,16 +99,16 @@ final class PartitionMover {
     long after = bytes(steps);
     report.begin(after);
     for (List<PlannedMove> batch : ReassignmentPlan.batches(steps, bytesPerSecond)) {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       if (scope == Scope.CLUSTER) {
-        pass(reassignmentGates.healthGates());
+        context.requireOpen(reassignmentGates.healthGates());
       } else {
-        pass(replicaSteps.healthGates(reassigned(batch), movingWithin(batch)));
+        context.requireOpen(replicaSteps.healthGates(reassigned(batch), movingWithin(batch)));
       }
       after -= bytes(batch);
       List<PlannedMove> still = unchanged(batch, layout());
       if (!still.isEmpty()) {
-        pass(
+        context.requireOpen(
             List.of(
                 new SpaceAvailable(
                     replicaSteps.brokers(),
@@ -126,7 +123,7 @@ final class PartitionMover {
 
   private void elect(List<PlannedMove> steps) {
     if (scope == Scope.CLUSTER && !reassigned(steps).isEmpty()) {
-      run(reassignmentGates.leaderElectionStep(reassigned(steps)));
+      context.run(reassignmentGates.leaderElectionStep(reassigned(steps)));
     }
   }
 
@@ -158,20 +155,20 @@ final class PartitionMover {
         if (begins) {
           start(batch);
         }
-        pass(
+        context.requireOpen(
             List.of(
                 reassignmentGates.completionGate(
                     moves, patience, seen -> report.progress(moves, seen, after + within))));
       }
       if (!places.isEmpty()) {
-        run(
+        context.run(
             new ReplicasPlaced(
                 replicaSteps.brokers(),
                 places,
                 patience,
                 (replicas, left) -> report.progress(replicas, after + left)));
       }
-    } catch (RunAbortedException e) {
+    } catch (RuntimeException e) {
       report.note(
           "Kafka continues to move up to "
               + batch.size()
@@ -188,26 +185,18 @@ final class PartitionMover {
             .flatMap(each -> each.places().stream().filter(p -> each.added().contains(p.broker())))
             .toList();
     if (!added.isEmpty()) {
-      run(replicaSteps.directoryStep(added));
+      context.run(replicaSteps.directoryStep(added));
     }
-    run(reassignmentGates.startStep(reassigned(batch)));
+    context.run(reassignmentGates.startStep(reassigned(batch)));
   }
 
   private void throttle(List<PartitionMove> moves, List<Integer> within) {
-    run(replicaSteps.throttleStep(bytesPerSecond, moves, within));
+    context.run(replicaSteps.throttleStep(bytesPerSecond, moves, within));
   }
 
   /** Removes the throttles. */
   void unthrottle() {
     throttle(List.of(), List.of());
-  }
-
-  private void run(Step step) {
-    context.gateRunner().run(List.of(step));
-  }
-
-  private void pass(List<Gate> gates) {
-    context.gateRunner().requireOpen(gates);
   }
 
   private static long bytes(List<PlannedMove> steps) {
