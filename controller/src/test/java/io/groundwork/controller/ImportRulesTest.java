@@ -8,7 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.SessionPool;
+import io.groundwork.controller.engine.StageRunner;
 import java.io.PrintStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,32 @@ class ImportRulesTest {
             .doNotHaveSimpleName("ChangeReview")
             .should()
             .callMethod(SessionPool.class, "allowChanges"));
+  }
+
+  @Test
+  void installAndPlanKnowNoProduct() {
+    assertRule(
+        noClasses()
+            .that()
+            .haveNameMatching(".*[.](InstallCommand|InstallChange|PlanCommand)([$].*)?")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                "io.groundwork.controller.command.(*)..",
+                "io.groundwork.controller.component.(*)..",
+                "io.groundwork.agent..")
+            .allowEmptyShould(false));
+  }
+
+  @Test
+  void onlyTheStageRunnerAppliesAPlan() {
+    assertRule(
+        noClasses()
+            .that()
+            .doNotBelongToAnyOf(StageRunner.class, PhaseScheduler.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(PhaseScheduler.class));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage.Timing;
@@ -143,7 +142,6 @@ public final class InstallCommand extends HostCommand {
     preflight.reportVulnerabilities(reached);
     InstallChange change =
         preflight.observe(reached, hosts -> review.require(hosts, fit -> plan(context, fit)));
-    LibrdkafkaWarning.report(context, change.plan());
     review.confirm(consent, announce(context, change));
     new StageRunner(context).install(change.plan(), change.stages());
     endpoints(context, change.plan().planContext());

@@ -1,6 +1,5 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.security.LibrdkafkaWarning;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
@@ -87,7 +86,6 @@ public final class PlanCommand extends HostCommand {
         .outlooks()
         .forEach((component, text) -> context.note(null, component, text));
     measured.change().stages().report();
-    LibrdkafkaWarning.report(context, plan);
     PlanEffects planEffects =
         new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());
     EventSink events = context.runInputs().events();

@@ -141,7 +141,9 @@ class KubernetesUpgradeTest {
 
     assertThat(scenario.exit()).as(scenario.events(Event.Failed.class).toString()).isEqualTo(2);
     assertThat(scenario.events(Event.Note.class))
-        .anyMatch(note -> note.text().startsWith("1. kubeadm: upgrade from 1.33.4 to 1.34.3: a snapshot"));
+        .anyMatch(
+            note ->
+                note.text().startsWith("1. kubeadm: upgrade from 1.33.4 to 1.34.3: a snapshot"));
     assertThat(actions).isEmpty();
   }
 

@@ -12,7 +12,6 @@ import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
-import io.groundwork.controller.command.rebalance.RebalanceOperation;
 import io.groundwork.controller.command.reboot.FakeMachine;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootOptions;

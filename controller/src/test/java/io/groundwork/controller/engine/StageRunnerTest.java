@@ -140,7 +140,12 @@ class StageRunnerTest {
 
   @Test
   void aStageThatTheListLackedIsCountedWhenItIsDue() {
-    broker.liveStages = run -> new Once(Timing.FOLLOW_UP)::due;
+    broker.liveStages =
+        run -> {
+          Once unannounced = new Once(Timing.FOLLOW_UP);
+          unannounced.isAnnounced = false;
+          return unannounced;
+        };
     scenario.run(new InstallCommand());
     assertThat(notes()).contains("stage 1 of 2: a and b first", "stage 3 of 3: FOLLOW_UP");
   }
@@ -160,6 +165,7 @@ class StageRunnerTest {
   /** Has one stage for each timing, and pauses before the brokers. */
   private final class Once implements LiveStages {
     private final List<Timing> left;
+    private boolean isAnnounced = true;
 
     Once(Timing... timings) {
       left = new ArrayList<>(List.of(timings));
@@ -167,7 +173,10 @@ class StageRunnerTest {
 
     @Override
     public List<Stage> expect(PlanContext target, Collection<Resource> drifted, long rate) {
-      return left.stream().flatMap(timing -> due(timing, target).stream()).toList();
+      return left.stream()
+          .filter(timing -> isAnnounced)
+          .flatMap(timing -> due(timing, target).stream())
+          .toList();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.accounts.LibrdkafkaConfig;
 import io.groundwork.controller.component.kafka.accounts.UnmatchedRights;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
 import io.groundwork.controller.component.kafka.broker.StoredSettings;
@@ -85,6 +86,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     } else if (brokers != null && component.equals(Broker.NAME)) {
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
+      LibrdkafkaConfig.warnOfNewPasswords(planContext.inventory(), drifted, findings);
     }
   }
 

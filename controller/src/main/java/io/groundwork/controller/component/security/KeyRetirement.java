@@ -232,8 +232,7 @@ public final class KeyRetirement implements LiveStages {
         .filter(planContext.facts()::containsKey)
         .filter(run.changeableHosts()::contains)
         .forEach(host -> resources.put(host, List.of(record)));
-    return run.plan(
-        planContext, List.of(new Phase(COMPONENT, "Record", resources)));
+    return run.plan(planContext, List.of(new Phase(COMPONENT, "Record", resources)));
   }
 
   void note(String text) {

@@ -1,10 +1,19 @@
 package io.groundwork.controller.component.kafka.accounts;
 
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Creates the configuration for clients that are built on librdkafka, in the form that {@code kcat
@@ -38,6 +47,33 @@ public final class LibrdkafkaConfig {
     lines.add("# For kcat -F, and for other clients that are built on librdkafka.");
     lines.add(line);
     lines.add("ssl.ca.location=" + authority);
+  }
+
+  /** Warns of {@link #LIMIT} if a plan gives users a password. */
+  public static void warnOfNewPasswords(
+      Inventory inventory, Map<Resource, Drift> drifted, Findings findings) {
+    List<String> users = new ArrayList<>();
+    drifted.forEach(
+        (resource, drift) -> {
+          if (resource instanceof KafkaAccounts accounts) {
+            accounts.passwords().keySet().stream()
+                .filter(user -> drift.has(KafkaQuery.Accounts.USER + user))
+                .forEach(users::add);
+          }
+        });
+    if (!users.isEmpty() && needsNewVersion(inventory)) {
+      findings.add(
+          new Finding(
+              null,
+              "password-clients",
+              Level.WARNING,
+              "users with a password on Kafka 4: "
+                  + Format.shortList(users.stream().sorted().toList()),
+              LIMIT,
+              "Update such clients (kcat -V shows its version), or set login: certificate for their"
+                  + " users. Java clients are not affected.",
+              false));
+    }
   }
 
   /** Checks whether {@link #LIMIT} applies to the brokers of an inventory. */

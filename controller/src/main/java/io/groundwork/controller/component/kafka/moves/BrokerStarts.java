@@ -58,7 +58,8 @@ record BrokerStarts(RunControl run, PlanContext before) {
         || phase.gates().stream().anyMatch(Gate::isPrecondition);
   }
 
-  /** The gates of the whole cluster are left to the rest of the plan: moves may keep them closed.
+  /**
+   * The gates of the whole cluster are left to the rest of the plan: moves may keep them closed.
    */
   private static Phase limited(Phase phase, Set<String> hosts) {
     Map<String, List<Resource>> resources = new LinkedHashMap<>(phase.resourcesByHost());

@@ -1,15 +1,13 @@
-package io.groundwork.controller.command.security;
+package io.groundwork.controller.component.kafka.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.PhaseList;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.session.Session.Observation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +20,14 @@ class LibrdkafkaWarningTest {
           "kafka.service", "", "", Map.of("orders", "a", "web", "b"), List.of(), false);
 
   private static Optional<Finding> warning(PlanContextBuilder cluster, Drift drift) {
-    Phase phase = new Phase("kafka", "Accounts", Map.of("node1", List.of(ACCOUNTS)));
-    PhaseList phases = new PhaseList(List.of(phase));
-    ClusterPlan.Item item =
-        new ClusterPlan.Item(
-            phases.hostPhases("node1").get(0), ACCOUNTS, new Observation(drift, 1, null));
-    return LibrdkafkaWarning.of(
-        new ClusterPlan(cluster.planContext(), phases, Map.of("node1", List.of(item))));
+    Findings findings = new Findings();
+    PlanContextBuilder.component("kafka")
+        .liveChecks(cluster.planContext())
+        .checkChanges(
+            Map.of(ACCOUNTS, drift),
+            (host, query) -> new Answer.Failure("stopped", false),
+            findings);
+    return findings.all().stream().filter(f -> f.check().equals("password-clients")).findFirst();
   }
 
   @Test
