@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +110,24 @@ record HandBackPlan(List<ClusterPlan> plans) {
 
   /** Applies the plans one after the other. The hosts are not complete afterwards. */
   void apply(RunContext context) {
-    plans.forEach(new StageRunner(context)::apply);
+    for (ClusterPlan plan : plans) {
+      new StageRunner(context).apply(plan);
+      plan.itemsByHost().values().stream()
+          .flatMap(List::stream)
+          .filter(item -> item.observation().drift().has(HandBack.BOOT))
+          .forEach(item -> context.runInputs().events().add(notStartedAtBoot(item)));
+    }
+  }
+
+  private static Event.Finding notStartedAtBoot(ClusterPlan.Item item) {
+    return new Event.Finding(
+        item.hostPhase().host(),
+        "takeover",
+        Event.Level.WARNING,
+        "nothing is known to start the former " + item.hostPhase().phase().component() + " at boot",
+        "it had no unit, and now runs in a temporary one, whose name begins with groundwork-former-",
+        "Give it a unit, or put it back into its manager after you have stopped the temporary unit.",
+        false);
   }
 
   /**

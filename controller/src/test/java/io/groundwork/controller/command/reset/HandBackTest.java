@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.ClusterFilesDeleted;
 import io.groundwork.agent.resource.ClusterFilesDeleted.Content;
 import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.User;
@@ -143,6 +144,29 @@ class HandBackTest {
     assertThat(changed().subList(4, changed().size()))
         .hasSize(4)
         .allMatch(line -> line.contains("/opt/"));
+  }
+
+  @Test
+  void aMemberThatNothingWillStartAtBootIsNamed() {
+    String id = new HandBack("broker.service").id();
+    scenario
+        .nodes
+        .get("a")
+        .drift
+        .put(
+            id,
+            new Drift.Collector()
+                .compare("restart", "a", "b")
+                .compare(HandBack.BOOT, "a", "b")
+                .drift());
+
+    reset();
+
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.events(Event.Finding.class))
+        .filteredOn(finding -> finding.level() == Event.Level.WARNING)
+        .extracting(finding -> finding.host() + " " + finding.seen())
+        .containsExactly("a nothing is known to start the former broker at boot");
   }
 
   @Test
