@@ -42,6 +42,8 @@ set_up() {
   install_files "$broker"
   for package in "$files"/packages/*python*.deb; do dpkg -x "$package" /; done
   dpkg --force-depends -i "$files"/packages/supervisor_*.deb >&2
+  # The package starts it, and it must not read half of the programs.
+  systemctl stop supervisor
   program zookeeper "$kafka_home/bin/zookeeper-server-start.sh $kafka_home/config/zookeeper.properties" >$conf/zookeeper.conf
   case $n in
     1) program kafka /srv/queue/start-broker >$conf/kafka.conf ;;
@@ -64,8 +66,6 @@ set_up() {
 }
 
 start() {
-  systemctl daemon-reload
-  systemctl -q enable supervisor
-  systemctl restart supervisor
+  enable supervisor
   [ "$n" != 3 ] || enable runit
 }
