@@ -60,19 +60,12 @@ record BrokerReports(
     return settings.getOrDefault(broker.id(), List.of());
   }
 
-  /** Only a dynamic quorum stores its voters; for a static one, the answer is a failure. */
   private static Map<String, String> voters(FormerCluster cluster, Questions questions) {
-    for (FoundMember member : cluster.kafka()) {
-      if (member.process().isController() && member.version().atLeast("3.9")) {
-        KafkaQuery.StoredVoters query =
-            new KafkaQuery.StoredVoters(
-                member.kraft().metadataDirectory().realPath(), Questions.MILLIS);
-        if (questions.ask(member.host(), query) instanceof Answer.Tree voters) {
-          return voters.data();
-        }
-      }
-    }
-    return Map.of();
+    return cluster.kafka().stream()
+        .map(questions::storedVoters)
+        .filter(voters -> !voters.isEmpty())
+        .findFirst()
+        .orElse(Map.of());
   }
 
   private static FormerHost from(FormerCluster cluster) {

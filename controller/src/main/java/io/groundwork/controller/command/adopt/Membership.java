@@ -3,8 +3,6 @@ package io.groundwork.controller.command.adopt;
 import static io.groundwork.controller.command.adopt.SingleCluster.ONE_CLUSTER;
 import static io.groundwork.controller.command.adopt.SingleCluster.TWO;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.ServiceAddress;
@@ -51,19 +49,13 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
   /** A file may list voters although the quorum is dynamic; then the metadata say who votes. */
   private SortedMap<Integer, String> voters(FoundMember member) {
     SortedMap<Integer, String> voters = new TreeMap<>();
-    if (member.process().isController() && member.version().atLeast("3.9")) {
-      String directory = member.kraft().metadataDirectory().path();
-      if (questions.ask(member.host(), new KafkaQuery.StoredVoters(directory, Questions.MILLIS))
-          instanceof Answer.Tree stored) {
-        stored
-            .data()
-            .forEach(
-                (voter, endpoint) ->
-                    voters.putIfAbsent(
-                        Integer.valueOf(voter.replaceFirst("/.*", "")),
-                        ServiceAddress.parse(endpoint).map(ServiceAddress::host).orElse(endpoint)));
-      }
-    }
+    questions
+        .storedVoters(member)
+        .forEach(
+            (voter, endpoint) ->
+                voters.putIfAbsent(
+                    Integer.valueOf(voter.replaceFirst("/.*", "")),
+                    ServiceAddress.parse(endpoint).map(ServiceAddress::host).orElse(endpoint)));
     boolean mayBeStale = member.version().atLeast("3.9") && !member.process().isController();
     return voters.isEmpty() && !mayBeStale ? FormerCluster.voters(member) : voters;
   }

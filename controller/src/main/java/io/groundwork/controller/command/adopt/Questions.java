@@ -1,10 +1,12 @@
 package io.groundwork.controller.command.adopt;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import java.util.Map;
 
 /** Asks the machines what the inventory cannot be written without. */
 record Questions(NodeQueries queries, Review review) {
@@ -12,6 +14,21 @@ record Questions(NodeQueries queries, Review review) {
 
   Answer ask(FormerHost host, NodeQuery.ReadOnly query) {
     return queries.ask(host.typed().name(), query);
+  }
+
+  /**
+   * Returns the voters in a member's metadata as host:port, by ID/LISTENER. Only the controllers of
+   * a dynamic quorum have them.
+   */
+  Map<String, String> storedVoters(FoundMember member) {
+    if (!member.process().isController() || !member.version().atLeast("3.9")) {
+      return Map.of();
+    }
+    String directory = member.kraft().metadataDirectory().path();
+    return ask(member.host(), new KafkaQuery.StoredVoters(directory, MILLIS))
+            instanceof Answer.Tree stored
+        ? stored.data()
+        : Map.of();
   }
 
   /**
