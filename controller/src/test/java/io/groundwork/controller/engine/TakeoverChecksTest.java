@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.former.FormerStarter;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.Setting;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.agent.takeover.DataPlace;
@@ -25,6 +28,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.SupportFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -243,7 +247,7 @@ class TakeoverChecksTest {
         broker()
             .with(
                 "num.io.threads=16\nbackground.threads=10\nmessage.max.byte=1\nssl.key.password=hunter2"));
-    assertThat(FindingText.problems(cluster.preflight("kafka")))
+    assertThat(changedValues())
         .contains(
             "W node2 takeover-values: num.io.threads is 16, and will be 8",
             "W node2 takeover-values: ssl.key.password will have another value")
@@ -259,11 +263,35 @@ class TakeoverChecksTest {
     onNode2(broker().with("listeners=PLAINTEXT://:9092\nadvertised.listeners=PLAINTEXT://:9092"));
     String change = "takeover-values: advertised.listeners";
 
-    assertThat(FindingText.problems(cluster.preflight("kafka")))
-        .noneMatch(each -> each.contains(change));
+    assertThat(changedValues()).noneMatch(each -> each.contains(change));
     cluster.set(advertised, "'PLAINTEXT://{host}.example:443'");
-    assertThat(FindingText.problems(cluster.preflight("kafka")))
-        .anyMatch(each -> each.contains(change));
+    assertThat(changedValues()).anyMatch(each -> each.contains(change));
+  }
+
+  @Test
+  void aValueThatTheClusterStoresIsNoChange() {
+    cluster.set(
+        "/components/kafka/properties", "{min.insync.replicas: 1, log.retention.ms: 999000000}");
+    cluster.facts("node2").listener(9092, BROKER);
+    onNode2(broker().with("min.insync.replicas=2\nlog.retention.hours=72"));
+    String change = "W node2 takeover-values: (min.insync|log.retention).*";
+
+    assertThat(changedValues()).filteredOn(each -> each.matches(change)).hasSize(3);
+    assertThat(
+            changedValues(
+                new Setting("min.insync.replicas", "1", Setting.Source.CLUSTER),
+                new Setting("log.retention.ms", "999000000", Setting.Source.CLUSTER)))
+        .noneMatch(each -> each.matches(change));
+  }
+
+  private List<String> changedValues(Setting... stored) {
+    return FindingText.problems(
+        cluster.checkEdits(
+            "kafka",
+            (host, query) ->
+                query instanceof KafkaQuery.Settings asked
+                    ? new Answer.Settings(Map.of(asked.nodes().get(0), List.of(stored)), Map.of())
+                    : new Answer.Failure("no answer", false)));
   }
 
   @Test

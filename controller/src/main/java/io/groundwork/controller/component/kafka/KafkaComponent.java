@@ -176,7 +176,7 @@ public final class KafkaComponent implements MemberComponent {
         .ifPresent(
             brokers -> {
               new BrokerEdits(planContext, brokers, findings).check();
-              BrokerTakeover.reportChangedValues(planContext, brokers, findings);
+
               new MigrationChecks(planContext, brokers, findings).check();
             });
   }

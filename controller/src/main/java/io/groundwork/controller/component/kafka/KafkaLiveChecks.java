@@ -54,6 +54,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
                 new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
 
                 TopicIdCheck.check(brokers, nodeQueries, findings);
+                new FormerBrokerValues(planContext, brokers).check(nodeQueries, findings);
               });
     }
   }
