@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
@@ -10,7 +11,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * How the numbers of replicas of existing topics differ from the inventory.
@@ -83,10 +84,9 @@ record ReplicaCounts(
   }
 
   private static Finding belowMinimum(String topic, int wanted, int minimum, int present) {
-    return new Finding(
+    return Finding.error(
         null,
         "kafka-replicas",
-        Level.ERROR,
         "topic "
             + topic
             + " would have fewer replicas ("
@@ -95,8 +95,7 @@ record ReplicaCounts(
             + minimum
             + ")",
         "producers with acks=all rely on that many copies",
-        action(topic, wanted, Math.min(minimum, present)),
-        false);
+        action(topic, wanted, Math.min(minimum, present)));
   }
 
   /** Kafka's own topics cannot have min_in_sync in the inventory. */
@@ -116,5 +115,25 @@ record ReplicaCounts(
     Map<String, Integer> all = new TreeMap<>(more);
     all.putAll(fewer);
     return all;
+  }
+
+  /** Returns queries for which the topics that get a spare replica count as accepted risks. */
+  NodeQueries withSpareReplicas(NodeQueries now) {
+    return withSpare.isEmpty()
+        ? now
+        : (host, query) ->
+            now.ask(
+                host, query instanceof KafkaQuery.Partitions asked ? namingSpare(asked) : query);
+  }
+
+  private KafkaQuery.Partitions namingSpare(KafkaQuery.Partitions query) {
+    List<String> named = Stream.concat(query.named().stream(), withSpare.stream()).toList();
+    return new KafkaQuery.Partitions(
+        query.source(),
+        query.apart(),
+        named,
+        query.minimums(),
+        query.names(),
+        query.timeoutMillis());
   }
 }

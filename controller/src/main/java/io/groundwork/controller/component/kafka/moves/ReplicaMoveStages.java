@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.moves;
 
-import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.LiveStages;
@@ -91,6 +90,9 @@ public final class ReplicaMoveStages implements LiveStages {
     mayNeedMovesLater = !counts.all().isEmpty();
     List<Stage> stages = preparations(planned, target);
     stages.addAll(adjustment(planned, addsFirst(planned) ? counts.fewer() : counts.all()));
+    if (mayNeedMovesLater) {
+      stages.replaceAll(each -> each.irreversible("Topics will get another number of replicas."));
+    }
     return stages;
   }
 
@@ -121,30 +123,9 @@ public final class ReplicaMoveStages implements LiveStages {
         && planned.emptiedHosts().contains(member.host());
   }
 
-  /** Topics that will have a spare replica count as if the inventory accepted them. */
   @Override
   public NodeQueries afterPreparations(NodeQueries now) {
-    Set<String> withSpare =
-        planned != null && addsFirst(planned) ? planned.counts().withSpare() : Set.of();
-    return withSpare.isEmpty()
-        ? now
-        : (host, query) ->
-            now.ask(
-                host,
-                query instanceof KafkaQuery.Partitions asked
-                    ? alsoNaming(asked, withSpare)
-                    : query);
-  }
-
-  private static KafkaQuery.Partitions alsoNaming(KafkaQuery.Partitions query, Set<String> topics) {
-    List<String> named = Stream.concat(query.named().stream(), topics.stream()).toList();
-    return new KafkaQuery.Partitions(
-        query.source(),
-        query.apart(),
-        named,
-        query.minimums(),
-        query.names(),
-        query.timeoutMillis());
+    return planned != null && addsFirst(planned) ? planned.counts().withSpareReplicas(now) : now;
   }
 
   @Override
@@ -256,9 +237,7 @@ public final class ReplicaMoveStages implements LiveStages {
                 what,
                 moves.size(),
                 bytes == 0 ? "" : ", " + Format.bytes(bytes) + " to copy");
-    return List.of(
-        stage(step, text, Set.of(), () -> mover(pending).move(moves))
-            .irreversible("Topics will get another number of replicas."));
+    return List.of(stage(step, text, Set.of(), () -> mover(pending).move(moves)));
   }
 
   private Stage stage(Progress step, String text, Set<String> hosts, Runnable steps) {

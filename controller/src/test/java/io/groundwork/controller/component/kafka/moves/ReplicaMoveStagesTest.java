@@ -84,6 +84,10 @@ class ReplicaMoveStagesTest {
             "PREPARATION partitions of grows get more replicas before any broker restarts: 1, 10.0 MB to copy",
             "AFTER_RESTARTS partitions of shrinks get fewer replicas after all restarts: 1");
 
+    assertThat(expect())
+        .extracting(Stage::consequence)
+        .containsOnly("Topics will get another number of replicas.");
+
     List<Phase> phases = phases();
     int pause = stages.pauseBefore(phases).orElseThrow();
     assertThat(phases.get(pause).has(KafkaTopics.class)).isTrue();
