@@ -30,7 +30,7 @@ public final class FactsCommand extends HostCommand {
         .facts()
         .forEach(
             (host, facts) -> {
-              context.runInputs().events().add(new Event.FactsGathered(host, facts));
+              context.report(new Event.FactsGathered(host, facts));
               context.hostOutcomes().markComplete(host);
             });
   }

@@ -188,11 +188,11 @@ final class HistoryCommand implements Callable<Integer> {
 
     private static void report(RunContext context, String host, StoredRuns storedRuns) {
       for (RunNote note : storedRuns.runs()) {
-        context.runInputs().events().add(past(host, note));
+        context.report(past(host, note));
       }
       for (String file : storedRuns.unreadable()) {
         String text = "a run record on this host cannot be read: " + file;
-        context.runInputs().events().add(new Event.Note(host, "", text));
+        context.note(host, "", text);
       }
       context.hostOutcomes().markComplete(host);
     }

@@ -189,7 +189,7 @@ public final class InstallCommand extends HostCommand {
       if (context.scope().selectedComponents().contains(name)
           && !planContext.hostsWith(name).isEmpty()) {
         for (String text : component.endpoints(planContext)) {
-          context.runInputs().events().add(new Event.Endpoint(name, text));
+          context.report(new Event.Endpoint(name, text));
         }
       }
     }

@@ -9,7 +9,6 @@ import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.Inventory;
@@ -81,7 +80,7 @@ public final class KubeconfigCommand extends HostCommand {
     target.write(config.text());
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     String text = "wrote " + target.path() + "; use it with: kubectl --kubeconfig " + target.path();
-    context.runInputs().events().add(new Event.Note(null, "kubeadm", text));
+    context.note(null, "kubeadm", text);
   }
 
   /** A file that only its owner can read. */

@@ -2,7 +2,6 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.report.Event;
 
 /** Says that the commands for services do not change pods, because users would expect it. */
 final class PodNote {
@@ -21,7 +20,7 @@ final class PodNote {
             .filter(context.scope().selectedComponents()::contains)
             .anyMatch(name -> !context.runInputs().inventory().with(name).isEmpty());
     if (hasPods) {
-      context.runInputs().events().add(new Event.Note(null, "kubernetes", TEXT));
+      context.note(null, "kubernetes", TEXT);
     }
   }
 }

@@ -14,7 +14,6 @@ import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -152,19 +151,14 @@ public final class StopCommand extends HostCommand {
       if (cluster.equals(services.component(before.phase()).cluster(inventory))
           && !left.isEmpty()) {
         String other = before.phase().component();
-        context
-            .runInputs()
-            .events()
-            .add(
-                new Event.Finding(
-                    null,
-                    "needed",
-                    Level.ERROR,
-                    other + " runs on " + String.join(", ", left),
-                    "it cannot run without " + part.phase().component(),
-                    "Stop it, too. Without --only and --limit, everything is stopped in the"
-                        + " right order.",
-                    false));
+        context.report(
+            Event.Finding.error(
+                null,
+                "needed",
+                other + " runs on " + String.join(", ", left),
+                "it cannot run without " + part.phase().component(),
+                "Stop it, too. Without --only and --limit, everything is stopped in the"
+                    + " right order."));
         throw new RunAbortedException(part.phase().component() + " is still needed");
       }
     }
@@ -183,7 +177,7 @@ public final class StopCommand extends HostCommand {
             + (first.isEmpty() ? "" : String.join(", ", first) + " first, then on ")
             + String.join(", ", last)
             + "; starts again at boot, or with 'groundwork start'";
-    context.runInputs().events().add(new Event.Note(null, part.phase().component(), text));
+    context.note(null, part.phase().component(), text);
     if (dryRun) {
       order.forEach(host -> ClusterPlan.reportServices(context, part.phase(), host));
     } else {

@@ -59,7 +59,7 @@ public final class VerifyCommand extends HostCommand {
     List<DataDiskUsage.Usage> disks = DataDiskUsage.measure(context, plan.planContext());
     disks.stream()
         .filter(disk -> disk.level() != Level.PASS)
-        .forEach(disk -> context.runInputs().events().add(disk.finding()));
+        .forEach(disk -> context.report(disk.finding()));
     LiveVerification liveVerification =
         new LiveVerification(context.gateRunner(plan.phaseList()).withShortTimeouts());
     List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(plan.phaseList()));

@@ -2,7 +2,6 @@ package io.groundwork.controller.component;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.OptionalLong;
@@ -70,20 +69,14 @@ public interface MemberRecovery {
   record DataLoss(Finding finding, Set<String> names) {
 
     public DataLoss(String host, String seen, String why, String action, Set<String> names) {
-      this(new Finding(host, "rebuild-loss", Level.ERROR, seen, why, action, false), names);
+      this(Finding.error(host, "rebuild-loss", seen, why, action), names);
     }
 
     /** Returns the finding for a user who has accepted the loss. */
     public Finding accepted() {
       String action = "No action needed: --lose accepts the loss.";
-      return new Finding(
-          finding.host(),
-          finding.check(),
-          Level.WARNING,
-          finding.seen(),
-          finding.why(),
-          action,
-          false);
+      return Finding.warning(
+          finding.host(), finding.check(), finding.seen(), finding.why(), action);
     }
   }
 }

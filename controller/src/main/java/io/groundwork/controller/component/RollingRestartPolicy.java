@@ -1,7 +1,6 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +109,7 @@ public interface RollingRestartPolicy {
 
   /** Creates the finding for a member that must not start because its data is missing. */
   static Finding missingData(String host, String seen, String why, String action) {
-    return new Finding(host, "data-gone", Level.ERROR, seen, why, action, false);
+    return Finding.error(host, "data-gone", seen, why, action);
   }
 
   /** Returns the finding as the verdict of a gate that stays closed. */

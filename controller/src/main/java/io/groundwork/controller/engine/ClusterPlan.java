@@ -117,7 +117,7 @@ public record ClusterPlan(
     itemsByHost.forEach(
         (host, items) -> {
           if (drifted || !hasDrift(host)) {
-            items.forEach(item -> context.runInputs().events().add(item.event()));
+            items.forEach(item -> context.report(item.event()));
           }
         });
   }
@@ -135,7 +135,7 @@ public record ClusterPlan(
               List.of(),
               0,
               null);
-      context.runInputs().events().add(event);
+      context.report(event);
     }
   }
 

@@ -34,16 +34,11 @@ public final class ClusterServices {
   private final GateRunner gateRunner;
 
   public ClusterServices(RunContext context, PlanContext planContext) {
-    RunInputs inputs = context.runInputs();
+    Set<String> components = context.runInputs().components().keySet();
     this.context = context;
     this.planContext = planContext;
     this.install =
-        PhaseList.of(
-            inputs.playbook(),
-            inputs.components(),
-            planContext,
-            planContext.facts().keySet(),
-            inputs.components().keySet());
+        new PhaseList(context.phases(planContext, planContext.facts().keySet(), components));
     this.phases = ServicePhases.of(install).phases();
     this.gateRunner = context.gateRunner(install);
   }

@@ -264,11 +264,11 @@ final class Diagnostics {
 
   private Symptoms ask(String host, DiagnosisRequest diagnosisRequest) {
     String what = diagnosisRequest.unit().isEmpty() ? "the machine" : diagnosisRequest.unit();
-    context.runInputs().events().add(new Event.HostActivity(host, "diagnosing " + what));
+    context.report(new Event.HostActivity(host, "diagnosing " + what));
     try {
       var session = context.sessionPool().session(host);
       if (known.add(host)) {
-        add(SupportFiles.facts(host, session.gatherFacts(List.of(Facts.INODES))));
+        context.report(SupportFiles.facts(host, session.gatherFacts(List.of(Facts.INODES))));
       }
       return session.diagnose(diagnosisRequest);
     } catch (SessionException e) {
@@ -285,14 +285,16 @@ final class Diagnostics {
     for (Section section : symptoms.sections().stream().limit(MOST_SECTIONS).toList()) {
       String path = path(section, diagnosisRequest);
       if (!path.isEmpty()) {
-        add(new Event.SupportFile(host + "/files" + path, maskSecrets(host, path, section.text())));
+        context.report(
+            new Event.SupportFile(host + "/files" + path, maskSecrets(host, path, section.text())));
       } else {
         text.append(formatSection(section.title(), end(section.text())));
         fullText.append(formatSection(section.title(), section.text()));
       }
     }
-    add(new Event.Diagnosis(host, diagnosisRequest.unit(), text.toString()));
-    add(new Event.SupportFile(host + "/" + name + ".txt", symptoms.state() + "\n" + fullText));
+    context.report(new Event.Diagnosis(host, diagnosisRequest.unit(), text.toString()));
+    context.report(
+        new Event.SupportFile(host + "/" + name + ".txt", symptoms.state() + "\n" + fullText));
   }
 
   /**
@@ -328,9 +330,5 @@ final class Diagnostics {
     return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
         .map(line -> line.length() <= MOST_LINE ? line : line.substring(0, MOST_LINE) + "...")
         .collect(Collectors.joining("\n"));
-  }
-
-  private void add(Event event) {
-    context.runInputs().events().add(event);
   }
 }

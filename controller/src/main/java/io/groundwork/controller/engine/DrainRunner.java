@@ -2,7 +2,6 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.session.SessionException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,7 +59,7 @@ public record DrainRunner(
     } catch (RunAbortedException | SessionException e) {
       if (!isCancelled.get()) {
         String text = "not finished: it may still be drained. The same command continues here";
-        context.runInputs().events().add(new Event.Note(host, "", text));
+        context.note(host, "", text);
       }
       throw e;
     }

@@ -176,18 +176,15 @@ public final class GateRunner {
     Verdict verdict = await(gate);
     long millis = (ticker.nanos() - start) / 1_000_000;
     boolean passed = verdict instanceof Verdict.Pass;
-    context
-        .runInputs()
-        .events()
-        .add(
-            new Event.GateChecked(
-                gate.host(),
-                gate.component(),
-                gate.name(),
-                passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
-                verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
-                millis,
-                passed ? null : diagnose(gate, verdict.why())));
+    context.report(
+        new Event.GateChecked(
+            gate.host(),
+            gate.component(),
+            gate.name(),
+            passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
+            verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
+            millis,
+            passed ? null : diagnose(gate, verdict.why())));
     return verdict;
   }
 
@@ -220,7 +217,7 @@ public final class GateRunner {
     String host = gate.host() == null && suspect != null ? suspect.host() : gate.host();
     if (host != null) {
       String text = gate.component() + ": checking gate " + gate.name();
-      context.runInputs().events().add(new Event.HostActivity(host, text));
+      context.report(new Event.HostActivity(host, text));
     }
   }
 

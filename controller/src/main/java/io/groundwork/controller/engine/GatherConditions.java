@@ -71,7 +71,7 @@ public final class GatherConditions {
     if (host == null) {
       throw new IllegalArgumentException("a host that is not in the inventory");
     }
-    context.runInputs().events().add(new Event.HostActivity(host.name(), "checking the machine"));
+    context.report(new Event.HostActivity(host.name(), "checking the machine"));
     List<String> places = new ArrayList<>();
     for (Component component : context.runInputs().components().values()) {
       if (host.has(component.schema().name())) {

@@ -115,7 +115,7 @@ public final class LiveCheckRunner {
       context.cancellation().throwIfCancelled();
       if (await(checks).stream().anyMatch(Finding::fixedByInstall) && isSettled) {
         // A service may have been starting when it was asked.
-        PlanContext now = new Preflight(context).refreshFacts(planContext);
+        PlanContext now = context.refreshFacts(planContext);
         for (Component component : context.runInputs().components().values()) {
           ask(now, component).stream()
               .filter(finding -> !isDriftOfResource(finding))
@@ -140,7 +140,7 @@ public final class LiveCheckRunner {
 
   private static Finding asError(Finding f) {
     return f.fixedByInstall()
-        ? new Finding(f.host(), f.check(), Level.ERROR, f.seen(), f.why(), f.action(), false)
+        ? Finding.error(f.host(), f.check(), f.seen(), f.why(), f.action())
         : f;
   }
 
@@ -177,7 +177,7 @@ public final class LiveCheckRunner {
   /** Reports a finding once. The host of an error will not count as complete. */
   public void report(Finding finding) {
     if (reported.add(finding)) {
-      context.runInputs().events().add(finding);
+      context.report(finding);
     }
   }
 

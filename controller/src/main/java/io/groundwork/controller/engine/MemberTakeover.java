@@ -5,7 +5,6 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Takeover;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
-import io.groundwork.controller.report.Event;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,10 +61,7 @@ final class MemberTakeover {
       // Ctrl-C is no reason to restart a member once more, but must not leave it stopped.
       boolean staysOurs = isStarted && context.cancellation().isInterrupted();
       String text = state(confirmation.unit(), !staysOurs && handBack(start, confirmation.unit()));
-      context
-          .runInputs()
-          .events()
-          .add(new Event.Note(start.host(), start.phase().component(), text));
+      context.note(start.host(), start.phase().component(), text);
       throw e;
     }
   }

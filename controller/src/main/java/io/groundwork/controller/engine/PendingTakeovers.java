@@ -70,12 +70,7 @@ public final class PendingTakeovers {
   public static void announce(RunContext context, ClusterPlan plan) {
     for (ClusterPlan.Item item : items(plan)) {
       for (String text : describe(item)) {
-        context
-            .runInputs()
-            .events()
-            .add(
-                new Event.Note(
-                    item.hostPhase().host(), item.hostPhase().phase().component(), text));
+        context.note(item.hostPhase().host(), item.hostPhase().phase().component(), text);
       }
     }
   }
@@ -96,6 +91,6 @@ public final class PendingTakeovers {
 
   private static Event.Finding refusal(
       @Nullable String host, String seen, String why, String action) {
-    return new Event.Finding(host, "takeover", Event.Level.ERROR, seen, why, action, false);
+    return Event.Finding.error(host, "takeover", seen, why, action);
   }
 }

@@ -28,12 +28,8 @@ public record PhaseList(List<Phase> phases) {
 
   /** Returns the phases of everything that the run may change. */
   public static PhaseList of(RunContext context, PlanContext planContext) {
-    return of(
-        context.runInputs().playbook(),
-        context.runInputs().components(),
-        planContext,
-        context.scope().changeableHosts(),
-        context.scope().selectedComponents());
+    return new PhaseList(
+        context.phases(planContext, context.changeableHosts(), context.selectedComponents()));
   }
 
   /**

@@ -48,7 +48,7 @@ public final class Planner {
   }
 
   private List<Item> observe(String host, List<HostPhase> steps) {
-    context.runInputs().events().add(new Event.HostActivity(host, "comparing with the inventory"));
+    context.report(new Event.HostActivity(host, "comparing with the inventory"));
     List<Resource> resources = new ArrayList<>();
     steps.forEach(hostPhase -> resources.addAll(hostPhase.resources()));
     Session session = context.sessionPool().session(host);

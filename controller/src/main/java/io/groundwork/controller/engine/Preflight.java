@@ -113,11 +113,6 @@ public final class Preflight {
     new GatherFacts(context, Access.CHANGE).join(host, session);
   }
 
-  /** Gathers the facts of the same hosts again, because the run has changed them. */
-  public PlanContext refreshFacts(PlanContext planContext) {
-    return new GatherFacts(context, Access.READ).refresh(planContext);
-  }
-
   /** Resolves the archives and returns the plan context of hosts whose facts are known already. */
   public PlanContext preparePlanContext(Map<String, Facts> facts) {
     return new PlanContext(runInputs.inventory(), facts, resolveArchives());

@@ -86,7 +86,7 @@ public final class ResourceApplier {
     if (refusal == null) {
       return;
     }
-    context.runInputs().events().add(refusal);
+    context.report(refusal);
     if (hasFormerFiles) {
       apply(with(start, new ServiceRestarted(check.unit(), 0)));
     }
@@ -94,10 +94,7 @@ public final class ResourceApplier {
         hasFormerFiles
             ? " has started again with its former files"
             : " stays stopped, because it already has its new files";
-    context
-        .runInputs()
-        .events()
-        .add(new Event.Note(start.host(), start.phase().component(), check.unit() + state));
+    context.note(start.host(), start.phase().component(), check.unit() + state);
     context.cancellation().cancel(Cancellation.CancelReason.FAILED);
     throw new RunAbortedException(check.unit() + " must not start with its new files");
   }
@@ -162,10 +159,8 @@ public final class ResourceApplier {
   }
 
   void reportActivity(HostPhase hostPhase, String what) {
-    context
-        .runInputs()
-        .events()
-        .add(new Event.HostActivity(hostPhase.host(), hostPhase.phase().component() + ": " + what));
+    context.report(
+        new Event.HostActivity(hostPhase.host(), hostPhase.phase().component() + ": " + what));
   }
 
   /** Does work for the phase and reports its duration. */
@@ -244,19 +239,16 @@ public final class ResourceApplier {
 
   private void report(
       HostPhase hostPhase, ResourceResult what, Outcome outcome, @Nullable Reason reason) {
-    context
-        .runInputs()
-        .events()
-        .add(
-            new Event.ResourceDone(
-                hostPhase.host(),
-                hostPhase.phase().component(),
-                hostPhase.phase().title(),
-                what.resource().id(),
-                outcome,
-                what.drift().differences(),
-                what.millis(),
-                what.error(),
-                reason));
+    context.report(
+        new Event.ResourceDone(
+            hostPhase.host(),
+            hostPhase.phase().component(),
+            hostPhase.phase().title(),
+            what.resource().id(),
+            outcome,
+            what.drift().differences(),
+            what.millis(),
+            what.error(),
+            reason));
   }
 }

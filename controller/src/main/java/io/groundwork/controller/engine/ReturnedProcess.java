@@ -5,7 +5,6 @@ import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.resource.Takeover;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
-import io.groundwork.controller.report.Event;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
@@ -29,7 +28,7 @@ record ReturnedProcess(RunContext context) {
       return error;
     }
     Optional<String> news = find(host, unit).map(Takeover::runsAgain);
-    news.ifPresent(text -> context.runInputs().events().add(new Event.Note(host, "", text)));
+    news.ifPresent(text -> context.note(host, "", text));
     return news.map(text -> text + "\n" + error).orElse(error);
   }
 

@@ -6,7 +6,6 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.report.Event;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -156,7 +155,7 @@ final class RollingRestart {
     String text = "round " + rounds + ": " + RestartGroup.describe(List.of(group));
     String reasons =
         group.reasons().stream().map(reason -> "; " + reason).collect(Collectors.joining());
-    context.runInputs().events().add(new Event.Note(null, phase.component(), text + reasons));
+    context.note(null, phase.component(), text + reasons);
     return group.hosts();
   }
 

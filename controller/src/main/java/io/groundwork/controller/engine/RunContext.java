@@ -138,7 +138,8 @@ public record RunContext(
 
   @Override
   public PlanContext refreshFacts(PlanContext planContext) {
-    return new Preflight(withInventory(planContext.inventory())).refreshFacts(planContext);
+    return new GatherFacts(withInventory(planContext.inventory()), Preflight.Access.READ)
+        .refresh(planContext);
   }
 
   @Override

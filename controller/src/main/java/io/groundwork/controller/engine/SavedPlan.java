@@ -182,7 +182,7 @@ public final class SavedPlan {
             .add(change.resource() + " " + reason);
       }
     }
-    reasons.forEach((host, each) -> context.runInputs().events().add(failure(host, each)));
+    reasons.forEach((host, each) -> context.report(failure(host, each)));
     if (!reasons.isEmpty()) {
       throw new RunAbortedException("the plan no longer applies");
     }

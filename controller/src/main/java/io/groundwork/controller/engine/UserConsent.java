@@ -28,7 +28,7 @@ public interface UserConsent {
         .inventory()
         .hosts()
         .keySet()
-        .forEach(host -> context.runInputs().events().add(new Event.HostActivity(host, "")));
+        .forEach(host -> context.report(new Event.HostActivity(host, "")));
     if (!consent.isGiven(question + " Enter y or yes to continue: ")) {
       throw context.refuse(
           null, "not confirmed", "nothing was changed", "Run the command again to continue.");

@@ -134,7 +134,19 @@ public sealed interface Event {
       String why,
       @Json("do") String action,
       @Json("mends") boolean fixedByInstall)
-      implements Event {}
+      implements Event {
+    /** Creates an error that install does not fix. */
+    public static Finding error(
+        @Nullable String host, String check, String seen, String why, String action) {
+      return new Finding(host, check, Level.ERROR, seen, why, action, false);
+    }
+
+    /** Creates a warning that install does not fix. */
+    public static Finding warning(
+        @Nullable String host, String check, String seen, String why, String action) {
+      return new Finding(host, check, Level.WARNING, seen, why, action, false);
+    }
+  }
 
   /** An error in the inventory. */
   @Json("problem")

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the names of checks in the controller's sources: each value that is passed to the
- * constructor of Finding as its check, directly or through parameters. A part of a name that is
- * known only during a run becomes an ellipsis, as in {@code module/…}.
+ * constructor or a factory of Finding as its check, directly or through parameters. A part of a
+ * name that is known only during a run becomes an ellipsis, as in {@code module/…}.
  */
 final class CheckNames {
   private static final String UNKNOWN = "…";
@@ -60,7 +60,9 @@ final class CheckNames {
       JavacTask task = (JavacTask) compiler.getTask(null, files, null, null, null, sources);
       task.parse().forEach(names::index);
     }
-    names.collect("Finding", 1);
+    for (String type : List.of("Finding", "Event.Finding")) {
+      List.of(type, type + ".error", type + ".warning").forEach(each -> names.collect(each, 1));
+    }
     names.collect("HostCheck", 2);
     return names.fileByName;
   }

@@ -50,14 +50,7 @@ final class Review {
 
   void warn(@Nullable FormerHost host, String check, String seen, String why, String action) {
     warnings.add(
-        new Event.Finding(
-            host == null ? null : host.name(),
-            check,
-            Event.Level.WARNING,
-            seen,
-            why,
-            action,
-            false));
+        Event.Finding.warning(host == null ? null : host.name(), check, seen, why, action));
   }
 
   void reportWarnings() {

@@ -54,7 +54,7 @@ final class BootWaiter {
       } catch (NoAnswerException e) {
         if (isFirst) {
           String text = "no answer; it may be booting, and has " + Format.age(limit.toSeconds());
-          report(new Event.Note(host.name(), RebootHost.COMPONENT, Format.WAITING + text));
+          context.note(host.name(), RebootHost.COMPONENT, Format.WAITING + text);
         }
         if (!pause(start, limit)) {
           throw e;
@@ -78,7 +78,7 @@ final class BootWaiter {
         return connect(host, formerBoot);
       } catch (SessionException e) {
         why = e.what() + ": " + e.why();
-        report(new Event.Progress(host.name(), "waiting for the new boot; " + e.what()));
+        context.report(new Event.Progress(host.name(), "waiting for the new boot; " + e.what()));
       }
     }
     throw context.refuse(
@@ -131,9 +131,5 @@ final class BootWaiter {
     }
     context.cancellation().throwIfCancelled();
     return true;
-  }
-
-  private void report(Event event) {
-    context.runInputs().events().add(event);
   }
 }

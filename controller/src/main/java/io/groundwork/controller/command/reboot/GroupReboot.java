@@ -16,7 +16,6 @@ import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.DrainRunner;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Inventory;
@@ -129,7 +128,7 @@ final class GroupReboot {
     Map<String, Facts> some = new LinkedHashMap<>(before.facts());
     some.keySet().retainAll(names);
     Map<String, Facts> facts = new LinkedHashMap<>(before.facts());
-    facts.putAll(new Preflight(context).refreshFacts(with(before, some)).facts());
+    facts.putAll(context.refreshFacts(with(before, some)).facts());
     services = new ClusterServices(context, with(before, facts));
     services.requireData(names);
   }

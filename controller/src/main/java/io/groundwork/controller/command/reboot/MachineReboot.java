@@ -118,13 +118,13 @@ record MachineReboot(
         throw host.refuse("not rebooted", answer);
       }
     } catch (SessionException e) {
-      report(new Event.HostActivity(host.name(), "the connection has ended: " + e.why()));
+      context.report(new Event.HostActivity(host.name(), "the connection has ended: " + e.why()));
     }
   }
 
   /** Does a step, and reports it like a resource that was changed. */
   private void change(String phase, String resource, Supplier<Difference> step) {
-    report(new Event.HostActivity(host.name(), RebootHost.COMPONENT + ": " + phase));
+    context.report(new Event.HostActivity(host.name(), RebootHost.COMPONENT + ": " + phase));
     long start = System.nanoTime();
     boolean unused =
         context.measure(
@@ -134,7 +134,7 @@ record MachineReboot(
             phase,
             () -> {
               List<Difference> drift = List.of(step.get());
-              report(
+              context.report(
                   new Event.ResourceDone(
                       host.name(),
                       RebootHost.COMPONENT,
@@ -152,9 +152,5 @@ record MachineReboot(
     if (!services.gateRunner().findClosedGates(gates).isEmpty()) {
       throw new RunAbortedException("a gate of " + host.name() + " is closed");
     }
-  }
-
-  private void report(Event event) {
-    context.runInputs().events().add(event);
   }
 }

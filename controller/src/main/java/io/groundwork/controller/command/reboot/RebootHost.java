@@ -13,7 +13,6 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.session.Session;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
@@ -130,15 +129,13 @@ final class RebootHost {
         ask(new Needed(NEEDED_MILLIS), "cannot determine whether it needs a reboot");
     String doubt = need.get(Needed.DOUBT);
     if (doubt != null) {
-      report(
-          new Event.Finding(
+      context.report(
+          Event.Finding.warning(
               name(),
               "reboot-needed",
-              Level.WARNING,
               doubt,
               "a new kernel is noticed, but not a new C library or systemd",
-              "Install the package yum-utils.",
-              false));
+              "Install the package yum-utils."));
     }
     return need.get(Needed.REASON);
   }
@@ -172,7 +169,7 @@ final class RebootHost {
   }
 
   void note(String text) {
-    report(new Event.Note(name(), COMPONENT, text));
+    context.note(name(), COMPONENT, text);
   }
 
   private Map<String, String> mounts(List<String> directories) {
@@ -220,9 +217,5 @@ final class RebootHost {
   RunAbortedException refuse(String what, Answer answer) {
     return context.refuse(
         name(), what, Verdict.closed(answer).why(), "Fix the cause, then run the command again.");
-  }
-
-  private void report(Event event) {
-    context.runInputs().events().add(event);
   }
 }

@@ -162,7 +162,7 @@ public final class RebootOperation implements Operation {
             .toList();
     Set<String> reasons = announce(context, before, waiting, outOfService);
     if (options.dryRun()) {
-      waiting.keySet().forEach(host -> report(context, wouldChange(host)));
+      waiting.keySet().forEach(host -> context.report(wouldChange(host)));
       return;
     }
     review.confirm(
@@ -240,10 +240,6 @@ public final class RebootOperation implements Operation {
   }
 
   private static void note(RunContext context, String text) {
-    report(context, new Event.Note(null, RebootHost.COMPONENT, text));
-  }
-
-  private static void report(RunContext context, Event event) {
-    context.runInputs().events().add(event);
+    context.note(null, RebootHost.COMPONENT, text);
   }
 }

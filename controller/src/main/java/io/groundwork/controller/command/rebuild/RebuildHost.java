@@ -24,11 +24,9 @@ import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -134,20 +132,13 @@ final class RebuildHost {
    */
   static List<String> announcePendingEdits(
       RunContext context, PlanContext planContext, String host) {
-    RunInputs inputs = context.runInputs();
     Set<String> others = new TreeSet<>(planContext.facts().keySet());
     others.remove(host);
-    PhaseList all =
-        PhaseList.of(
-            inputs.playbook(),
-            inputs.components(),
-            planContext,
-            others,
-            inputs.components().keySet());
+    List<Phase> all =
+        context.phases(planContext, others, context.runInputs().components().keySet());
     List<String> edits =
         ChangeList.of(
-            new Planner(context)
-                .plan(new PhaseList(TopicPhases.leaveTopics(all.phases())), planContext));
+            new Planner(context).plan(new PhaseList(TopicPhases.leaveTopics(all)), planContext));
     if (edits.isEmpty()) {
       return List.of();
     }
@@ -155,7 +146,7 @@ final class RebuildHost {
         host
             + " gets the inventory's values, but the other hosts keep theirs until the next install: "
             + String.join("; ", edits);
-    inputs.events().add(new Event.Note(null, "", text));
+    context.note(null, "", text);
     return List.of(text + ".");
   }
 
@@ -172,16 +163,10 @@ final class RebuildHost {
 
   /** Returns the phases of this host only. */
   private PhaseList phases(PlanContext planContext) {
-    RunInputs runInputs = context.runInputs();
-    PhaseList phaseList =
-        PhaseList.of(
-            runInputs.playbook(),
-            runInputs.components(),
-            planContext,
-            Set.of(host.name()),
-            context.scope().selectedComponents());
+    List<Phase> all =
+        context.phases(planContext, Set.of(host.name()), context.selectedComponents());
     List<Phase> phases = new ArrayList<>();
-    for (Phase phase : TopicPhases.leaveTopics(phaseList.phases())) {
+    for (Phase phase : TopicPhases.leaveTopics(all)) {
       phases.add(
           phase.withPolicy(
               phase.rollingRestartPolicy() == null
@@ -264,7 +249,7 @@ final class RebuildHost {
         boolean given =
             !dataLoss.names().isEmpty() && options.acceptedLosses().containsAll(dataLoss.names());
         accepted &= given;
-        context.runInputs().events().add(given ? dataLoss.accepted() : dataLoss.finding());
+        context.report(given ? dataLoss.accepted() : dataLoss.finding());
       }
     }
     if (!accepted) {
@@ -273,7 +258,7 @@ final class RebuildHost {
   }
 
   private void note(String text) {
-    context.runInputs().events().add(new Event.Note(host.name(), "", text));
+    context.note(host.name(), "", text);
   }
 
   /**

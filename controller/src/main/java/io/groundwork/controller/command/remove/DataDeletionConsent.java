@@ -35,7 +35,7 @@ public record DataDeletionConsent(@Nullable String given, UnaryOperator<String> 
    */
   void request(RunContext context, String host, Collection<String> places) {
     if (given == null) {
-      context.runInputs().events().add(new Event.HostActivity(host, ""));
+      context.report(new Event.HostActivity(host, ""));
       String typed =
           ask.apply(
               "Everything in "

@@ -16,7 +16,6 @@ import io.groundwork.controller.engine.ResetPlan;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.StageRunner;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ final class HostCleanup {
             .toList();
     if (!tasks.isEmpty()) {
       String text = "to do after the host has left its clusters: " + String.join(", ", tasks);
-      context.runInputs().events().add(new Event.Note(hostRemoval.name(), "", text));
+      context.note(hostRemoval.name(), "", text);
     }
   }
 

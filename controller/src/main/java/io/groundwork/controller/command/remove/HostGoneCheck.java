@@ -39,10 +39,7 @@ record HostGoneCheck(
    * @throws RunAbortedException if it answers
    */
   static void requireSilent(RunContext context, HostReachability hostReachability, Host host) {
-    context
-        .runInputs()
-        .events()
-        .add(new Event.HostActivity(host.name(), "checking whether it answers"));
+    context.report(new Event.HostActivity(host.name(), "checking whether it answers"));
     hostReachability
         .of(host)
         .ifPresent(

@@ -12,9 +12,7 @@ import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.StageRunner;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +40,10 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
             .toList();
     if (plan(new PhaseList(topics)).hasDrift()) {
       String text = "topics differ from the inventory; remove leaves them to the next install";
-      context.runInputs().events().add(new Event.Note(null, HostRemoval.KAFKA, text));
+      context.note(null, HostRemoval.KAFKA, text);
     }
     List<String> changes = ChangeList.of(plan);
-    changes.forEach(
-        each ->
-            context
-                .runInputs()
-                .events()
-                .add(new Event.Note(null, "", "the removal also changes " + each)));
+    changes.forEach(each -> context.note(null, "", "the removal also changes " + each));
     if (dryRun) {
       plan.report(context, true);
     }
@@ -67,7 +60,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
 
   /** Reports a note about the leaving host. */
   void note(String text) {
-    context.runInputs().events().add(new Event.Note(leavingHost, "", text));
+    context.note(leavingHost, "", text);
   }
 
   /**
@@ -123,14 +116,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   }
 
   private PhaseList phases(Set<String> only) {
-    RunInputs runInputs = context.runInputs();
-    PhaseList install =
-        PhaseList.of(
-            runInputs.playbook(),
-            runInputs.components(),
-            planContext,
-            context.scope().changeableHosts(),
-            only);
-    return new PhaseList(TopicPhases.leaveTopics(install.phases()));
+    return new PhaseList(
+        TopicPhases.leaveTopics(context.phases(planContext, context.changeableHosts(), only)));
   }
 }

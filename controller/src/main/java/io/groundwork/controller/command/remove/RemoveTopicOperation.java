@@ -126,19 +126,16 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       context.gateRunner().run(List.of(removal.step()));
       context.gateRunner().requireOpen(List.of(removal.goneGate()));
     }
-    context
-        .runInputs()
-        .events()
-        .add(
-            new Event.ResourceDone(
-                brokers.queryHost(),
-                Broker.NAME,
-                "Remove",
-                "topic " + topic,
-                dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED,
-                List.of(new Difference("topic", "present", "deleted")),
-                0,
-                null));
+    context.report(
+        new Event.ResourceDone(
+            brokers.queryHost(),
+            Broker.NAME,
+            "Remove",
+            "topic " + topic,
+            dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED,
+            List.of(new Difference("topic", "present", "deleted")),
+            0,
+            null));
   }
 
   private TopicContents measure(TopicReader reader) throws IOException {
@@ -218,6 +215,6 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
   }
 
   private static void note(RunContext context, String text) {
-    context.runInputs().events().add(new Event.Note(null, Broker.NAME, text));
+    context.note(null, Broker.NAME, text);
   }
 }

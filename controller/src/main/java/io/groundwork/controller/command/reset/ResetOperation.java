@@ -17,7 +17,6 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
 import java.util.Map;
@@ -203,7 +202,7 @@ public final class ResetOperation implements Operation {
 
   private static void note(RunContext context, String host, String what, List<String> items) {
     if (!items.isEmpty()) {
-      context.runInputs().events().add(new Event.Note(host, "", what + String.join(", ", items)));
+      context.note(host, "", what + String.join(", ", items));
     }
   }
 

@@ -111,7 +111,7 @@ public final class StatusOperation implements Operation {
     }
     List<String> components = lines.stream().map(StatusLine::component).distinct().toList();
     lines.sort(Comparator.comparingInt(line -> components.indexOf(line.component())));
-    context.runInputs().events().add(new ClusterStatus(lines));
+    context.report(new ClusterStatus(lines));
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }
 

@@ -244,8 +244,7 @@ final class ValuesInForce {
             ? ""
             : "First run 'groundwork install', or the value of the last start applies. ";
     Member through = host == null ? member(brokers.brokerOn(brokers.queryHost())) : member;
-    return new Finding(
-        host, CHECK, Level.ERROR, seen, why, first + removal(through, setting), false);
+    return Finding.error(host, CHECK, seen, why, first + removal(through, setting));
   }
 
   /** Returns the advice with the command that removes a stored setting. */

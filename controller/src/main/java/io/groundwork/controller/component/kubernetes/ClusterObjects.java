@@ -7,7 +7,6 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.KubernetesCluster;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +88,7 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
 
   /** Returns the refusal of an edit that would part pods from their data. */
   public static Finding refusal(String seen, String why, String action) {
-    return new Finding(null, "data-gone", Event.Level.ERROR, seen, why, action, false);
+    return Finding.error(null, "data-gone", seen, why, action);
   }
 
   /** Returns the ports of a service's pods by their names; empty if unknown. */

@@ -19,14 +19,12 @@ final class PortChange {
       if (!number.equals(wanted)) {
         String setting = KubernetesZooKeeper.NAME + "." + port.name() + "_port";
         findings.add(
-            new Event.Finding(
+            Event.Finding.error(
                 null,
                 "port-change",
-                Event.Level.ERROR,
                 "the pods have " + setting + " " + number + ", the inventory has " + wanted,
                 "pods restart one at a time, and those with different ports cannot serve together",
-                "Set " + setting + ": " + number + ".",
-                false));
+                "Set " + setting + ": " + number + "."));
       }
     }
   }

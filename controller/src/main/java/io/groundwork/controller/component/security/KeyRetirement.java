@@ -221,8 +221,7 @@ public final class KeyRetirement implements LiveStages {
   private void warn(Reason reason, Obstacle obstacle) {
     String check = ClusterKeys.CHECK;
     run.report(
-        new Event.Finding(
-            null, check, Level.WARNING, reason.text(), obstacle.why(), obstacle.action(), false));
+        Event.Finding.warning(null, check, reason.text(), obstacle.why(), obstacle.action()));
   }
 
   /** Plans a record for the members that this run may change. */

@@ -7,7 +7,6 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,14 +42,12 @@ final class ChangedFiles {
   }
 
   private static Event finding(String host, Item item) {
-    return new Event.Finding(
+    return Event.Finding.error(
         host,
         item.hostPhase().phase().component() + "-files",
-        Level.ERROR,
         item.resource().id() + " differs from the inventory",
         "a start would apply changes that no plan has shown",
         "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"
-            + " need it.",
-        false);
+            + " need it.");
   }
 }

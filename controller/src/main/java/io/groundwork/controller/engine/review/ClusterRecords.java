@@ -219,13 +219,7 @@ final class ClusterRecords {
     }
     apply(changes);
     named.forEach(
-        host ->
-            context
-                .runInputs()
-                .events()
-                .add(
-                    new Event.Note(
-                        host, "", "the cluster " + formerName + " is now called " + name)));
+        host -> context.note(host, "", "the cluster " + formerName + " is now called " + name));
   }
 
   /**

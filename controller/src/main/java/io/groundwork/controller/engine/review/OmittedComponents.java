@@ -3,13 +3,13 @@ package io.groundwork.controller.engine.review;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,14 +67,8 @@ final class OmittedComponents {
   }
 
   private ClusterPlan planOf(Set<String> components) {
-    PhaseList phaseList =
-        PhaseList.of(
-            context.runInputs().playbook(),
-            context.runInputs().components(),
-            plan.planContext(),
-            context.scope().changeableHosts(),
-            components);
-    return new Planner(context).plan(phaseList, plan.planContext());
+    List<Phase> phases = context.phases(plan.planContext(), context.changeableHosts(), components);
+    return new Planner(context).plan(new PhaseList(phases), plan.planContext());
   }
 
   private static Set<String> withMissingPrograms(List<Item> items) {
@@ -91,17 +85,15 @@ final class OmittedComponents {
 
   private Finding finding(Host host, Set<String> missing, Set<String> omitted) {
     String only = String.join(",", new TreeSet<>(context.scope().selectedComponents()));
-    return new Finding(
+    return Finding.error(
         host.name(),
         "needed-components",
-        Level.ERROR,
         "not installed in the inventory's version: " + String.join(", ", missing),
         "--only " + only + " leaves this out, and the services cannot start without it",
         "Run the command without --only, or with --only "
             + String.join(",", omitted)
             + ","
             + only
-            + ".",
-        false);
+            + ".");
   }
 }

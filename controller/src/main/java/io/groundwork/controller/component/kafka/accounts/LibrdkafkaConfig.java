@@ -7,7 +7,6 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
 import java.nio.charset.StandardCharsets;
@@ -63,16 +62,14 @@ public final class LibrdkafkaConfig {
         });
     if (!users.isEmpty() && needsNewVersion(inventory)) {
       findings.add(
-          new Finding(
+          Finding.warning(
               null,
               "password-clients",
-              Level.WARNING,
               "users with a password on Kafka 4: "
                   + Format.shortList(users.stream().sorted().toList()),
               LIMIT,
               "Update such clients (kcat -V shows its version), or set login: certificate for their"
-                  + " users. Java clients are not affected.",
-              false));
+                  + " users. Java clients are not affected."));
     }
   }
 

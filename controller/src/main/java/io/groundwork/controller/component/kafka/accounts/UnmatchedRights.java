@@ -11,7 +11,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,15 +52,13 @@ public final class UnmatchedRights {
     rights.removeIf(right -> matches(right, topics));
     if (!rights.isEmpty()) {
       findings.add(
-          new Finding(
+          Finding.warning(
               null,
               "kafka-rights",
-              Level.WARNING,
               "rights that match no topic: "
                   + Format.shortList(rights.stream().map(KafkaRight::text).toList()),
               why,
-              "Check the names, or add the topics to kafka.topics.",
-              false));
+              "Check the names, or add the topics to kafka.topics."));
     }
   }
 

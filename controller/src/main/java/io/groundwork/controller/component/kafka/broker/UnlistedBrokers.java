@@ -11,7 +11,6 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -39,10 +38,9 @@ public final class UnlistedBrokers {
     ids.removeIf(id -> !others.contains(id));
     if (!ids.isEmpty()) {
       findings.add(
-          new Finding(
+          Finding.error(
               null,
               "kafka-members",
-              Level.ERROR,
               "the cluster has the brokers "
                   + ids
                   + ", which are not in the inventory"
@@ -50,8 +48,7 @@ public final class UnlistedBrokers {
                       ? ""
                       : ", with replicas of " + LogDirectoryChange.some(state.partitions())),
               "deleting a host or its role from the inventory neither moves its partitions nor stops it",
-              "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory.",
-              false));
+              "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory."));
     }
   }
 }

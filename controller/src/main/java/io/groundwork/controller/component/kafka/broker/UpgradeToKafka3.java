@@ -13,7 +13,6 @@ import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Map;
@@ -111,16 +110,14 @@ public record UpgradeToKafka3(Brokers brokers, Findings findings) {
     List<Version> spoken = brokers.launches().stream().map(Launch::protocol).sorted().toList();
     if (protocol.needsSecondRound() && !protocol.first().atLeast("1.0")) {
       findings.add(
-          new Finding(
+          Finding.error(
               null,
               CHECK,
-              Level.ERROR,
               "the brokers use a protocol from before 1.0, and the inventory changes both it and the version",
               "old and new brokers must use exactly the same one while they restart",
               "Change one at a time, with an install for each: kafka.version, or "
                   + InterBrokerProtocol.SETTING
-                  + ".",
-              false));
+                  + "."));
     }
     if (crosses(spoken.get(0), wanted, "2.1")) {
       warn(
@@ -141,6 +138,6 @@ public record UpgradeToKafka3(Brokers brokers, Findings findings) {
   }
 
   private void warn(String seen, String why, String action) {
-    findings.add(new Finding(null, CHECK, Level.WARNING, seen, why, action, false));
+    findings.add(Finding.warning(null, CHECK, seen, why, action));
   }
 }

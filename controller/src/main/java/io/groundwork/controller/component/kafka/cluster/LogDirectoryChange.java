@@ -10,7 +10,6 @@ import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.UncopiedData;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -217,14 +216,12 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
   }
 
   private Finding refusal(String seen, String action) {
-    return new Finding(
+    return Finding.error(
         host.name(),
         "log-dirs",
-        Level.ERROR,
         seen,
         "a broker does not start if it finds a partition in two directories",
-        action,
-        false);
+        action);
   }
 
   /** Checks whether an entry of a log directory is named like a partition of a topic. */

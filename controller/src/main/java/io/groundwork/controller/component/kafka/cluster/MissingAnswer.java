@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafka.cluster;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a broker or controller that did not answer a live check. */
@@ -16,14 +15,12 @@ public final class MissingAnswer {
    */
   public static Finding finding(String host, String what, Answer.@Nullable Failure failure) {
     return failure != null && failure.permanent()
-        ? new Finding(
+        ? Finding.warning(
             host,
             "no-answer",
-            Level.WARNING,
             what + " could not be read",
             failure.reason(),
-            "Give User:ANONYMOUS the rights Describe and DescribeConfigs on the cluster.",
-            false)
+            "Give User:ANONYMOUS the rights Describe and DescribeConfigs on the cluster.")
         : LiveChecks.noAnswer(host, what, failure == null ? "" : failure.reason());
   }
 }

@@ -6,7 +6,6 @@ import io.groundwork.controller.component.UncopiedData;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,18 +57,16 @@ record ControllerDataMove(Controller controller) {
       return Optional.empty();
     }
     return Optional.of(
-        new Finding(
+        Finding.error(
             moving.get(0),
             "kafka-controller-move",
-            Level.ERROR,
             "kafka-controller.data_dir changes for "
                 + String.join(", ", moving)
                 + ", in a run that restarts "
                 + restarting.size()
                 + " controllers",
             "a controller with a new directory votes again only after all restarts, so the next one could not stop",
-            "Change data_dir for one host at a time, under hosts, with an install for each that changes no other controller. Or run groundwork stop, move the directories, then groundwork install.",
-            false));
+            "Change data_dir for one host at a time, under hosts, with an install for each that changes no other controller. Or run groundwork stop, move the directories, then groundwork install."));
   }
 
   /** Refuses the start of a stopped controller unless its data has been moved. */

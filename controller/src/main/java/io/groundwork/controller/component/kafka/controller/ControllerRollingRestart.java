@@ -13,7 +13,6 @@ import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,15 +66,13 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     return controllers.all().size() > 2
         ? Optional.empty()
         : Optional.of(
-            new Finding(
+            Finding.warning(
                 null,
                 "kafka-controller-restart",
-                Level.WARNING,
                 controllers.all().size() == 1 ? "a single controller" : "only two controllers",
                 "while one restarts, no partition can get another leader, and topics cannot change;"
                     + " brokers keep serving",
-                "Use three controllers if that matters.",
-                false));
+                "Use three controllers if that matters."));
   }
 
   /**

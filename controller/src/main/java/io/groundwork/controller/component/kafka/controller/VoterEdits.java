@@ -19,7 +19,6 @@ import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,6 +219,6 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
   }
 
   private void refuse(String check, String seen, String why, String action) {
-    findings.add(new Finding(null, check, Level.ERROR, seen, why, action, false));
+    findings.add(Finding.error(null, check, seen, why, action));
   }
 }

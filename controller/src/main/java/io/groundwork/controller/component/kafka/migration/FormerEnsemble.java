@@ -23,7 +23,6 @@ import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -86,14 +85,12 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
     String use = use(brokers, nodeQueries);
     if (use != null) {
       findings.add(
-          new Finding(
+          Finding.warning(
               null,
               "zookeeper-in-use",
-              Level.WARNING,
               "ZooKeeper keeps running, although the inventory no longer has it: " + use,
               "Kafka does not need it any more, but something else may",
-              "Put the role zookeeper back to keep it. Otherwise run install again when nothing uses it, or 'systemctl disable --now zookeeper' on its hosts.",
-              false));
+              "Put the role zookeeper back to keep it. Otherwise run install again when nothing uses it, or 'systemctl disable --now zookeeper' on its hosts."));
       return List.of();
     }
     Map<String, List<Resource>> resources = new LinkedHashMap<>();

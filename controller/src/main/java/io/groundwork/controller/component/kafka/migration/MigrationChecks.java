@@ -24,7 +24,6 @@ import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.List;
 
@@ -240,6 +239,6 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
   }
 
   static Finding refusal(String seen, String why, String action) {
-    return new Finding(null, CHECK, Level.ERROR, seen, why, action, false);
+    return Finding.error(null, CHECK, seen, why, action);
   }
 }

@@ -15,7 +15,6 @@ import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,42 +115,36 @@ final class PendingMoves {
   }
 
   private Finding noRoom(NoRoomException e) {
-    return new Finding(
+    return Finding.error(
         brokers.withId(e.broker()).name(),
         "kafka-space",
-        Level.ERROR,
         "the log directories have no room for " + e.getMessage(),
         "the disk would overflow, and the broker would stop using it",
-        SpaceAvailable.ACTION,
-        false);
+        SpaceAvailable.ACTION);
   }
 
   private void checkOthers(List<PlannedMove> foreign) {
     boolean movesWithin = dropped.stream().anyMatch(d -> d.way() != Way.COPY && d.replicas() > 0);
     if (!foreign.isEmpty() && (movesWithin || !counts.all().isEmpty())) {
       refusals.add(
-          new Finding(
+          Finding.error(
               null,
               "kafka-reassignment",
-              Level.ERROR,
               "a reassignment that install has not started is running: "
                   + Format.shortList(foreign.stream().map(each -> each.move().toString()).toList()),
               "install has to move replicas, too, and both would compete for the same brokers",
-              "Wait until it has ended (kafka-reassign-partitions.sh --list), or cancel it (--cancel). If it is an interrupted 'groundwork rebalance', run that again.",
-              false));
+              "Wait until it has ended (kafka-reassign-partitions.sh --list), or cancel it (--cancel). If it is an interrupted 'groundwork rebalance', run that again."));
     }
     if (!counts.all().isEmpty() && !brokers.unreachable().ids().isEmpty()) {
       refusals.add(
-          new Finding(
+          Finding.error(
               null,
               "kafka-replicas",
-              Level.ERROR,
               "the number of replicas changes, but brokers "
                   + brokers.unreachable().ids()
                   + " are away",
               "the replicas could not be spread over all brokers and racks",
-              "Run this command again when all hosts can be reached. If one is gone for good, remove it first: groundwork remove --host NAME --gone",
-              false));
+              "Run this command again when all hosts can be reached. If one is gone for good, remove it first: groundwork remove --host NAME --gone"));
     }
   }
 

@@ -5,7 +5,6 @@ import io.groundwork.agent.query.KafkaQuery.Reassignments;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import java.util.Optional;
 
 /**
@@ -22,14 +21,12 @@ public final class RunningReassignment {
     return describe(brokers, nodeQueries)
         .map(
             seen ->
-                new Finding(
+                Finding.warning(
                     null,
                     "kafka-reassignment",
-                    Level.WARNING,
                     seen,
                     "no broker restarts before the new replicas are in sync",
-                    "Wait for it. Or raise the throttle (kafka-reassign-partitions.sh --execute --additional --throttle), or cancel the moves (--cancel).",
-                    false));
+                    "Wait for it. Or raise the throttle (kafka-reassign-partitions.sh --execute --additional --throttle), or cancel the moves (--cancel)."));
   }
 
   /** Returns the same as an addition to the reason of a closed gate; else an empty text. */

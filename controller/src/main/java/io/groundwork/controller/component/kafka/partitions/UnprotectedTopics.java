@@ -59,18 +59,16 @@ public final class UnprotectedTopics {
   }
 
   private static Finding unread(MetadataStore store, String why) {
-    return new Finding(
+    return Finding.error(
         null,
         "kafka-restart",
-        Level.ERROR,
         "the replica requirements of the topics cannot be read: " + why,
         "brokers are running, and a restart might interrupt topics without a spare replica",
         (store instanceof MetadataStore.InControllers
                 ? "If controllers are down, start them first: groundwork start --only"
                     + " kafka-controller."
                 : "If ZooKeeper is down, start it first: groundwork install --only zookeeper.")
-            + " Then run the command again.",
-        false);
+            + " Then run the command again.");
   }
 
   private void evaluate(PartitionStatus state, List<Finding> to) {

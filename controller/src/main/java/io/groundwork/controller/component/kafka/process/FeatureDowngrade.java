@@ -12,7 +12,6 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +98,6 @@ public final class FeatureDowngrade {
   }
 
   private static Finding finding(String seen, String why, String action) {
-    return new Finding(null, "kafka-features", Level.ERROR, seen, why, action, false);
+    return Finding.error(null, "kafka-features", seen, why, action);
   }
 }

@@ -25,14 +25,12 @@ final class RiskFindings {
       return morePartitions(more, topic);
     }
     if (risk instanceof TopicRisk.ExpiringKeys) {
-      return new Finding(
+      return Finding.warning(
           null,
           RETENTION,
-          Level.WARNING,
           risk.summary(),
           "compaction kept the last message of each key for ever; none is due for deletion yet",
-          "If the keys must stay, keep cleanup: compact.",
-          false);
+          "If the keys must stay, keep cleanup: compact.");
     }
     if (risk instanceof TopicRisk.FewerPartitions fewer) {
       return finding(

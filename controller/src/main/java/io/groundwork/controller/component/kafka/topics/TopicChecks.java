@@ -18,7 +18,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -156,14 +155,12 @@ public final class TopicChecks {
   }
 
   private static Finding unreviewed(List<WantedTopic> topics, String why) {
-    return new Finding(
+    return Finding.warning(
         null,
         RiskFindings.CHECK,
-        Level.WARNING,
         "the changes of topics cannot be checked now: "
             + Format.shortList(topics.stream().map(WantedTopic::name).toList()),
         why,
-        "install checks them right before it changes them, and stops at one that is refused.",
-        false);
+        "install checks them right before it changes them, and stops at one that is refused.");
   }
 }

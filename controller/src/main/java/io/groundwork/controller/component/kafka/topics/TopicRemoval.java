@@ -10,7 +10,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,7 +86,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
   }
 
   private static Finding comeback(String seen, String why, String action) {
-    return new Finding(null, RiskFindings.CHECK, Level.WARNING, seen, why, action, false);
+    return Finding.warning(null, RiskFindings.CHECK, seen, why, action);
   }
 
   /** Returns the step that deletes it. */
