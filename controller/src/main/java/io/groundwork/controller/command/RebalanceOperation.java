@@ -61,9 +61,11 @@ public final class RebalanceOperation implements Operation {
             rebalanceOptions.bytesPerSecond(),
             rebalanceOptions.dryRun());
     int changes =
-        rebalanceOptions.measure() == Measure.bytes
-            ? partitionRebalance.planByBytes()
-            : partitionRebalance.plan(reassignmentGates.hosts().keySet());
+        review.resume(
+            () ->
+                rebalanceOptions.measure() == Measure.bytes
+                    ? partitionRebalance.planByBytes()
+                    : partitionRebalance.plan(reassignmentGates.hosts().keySet()));
     if (!rebalanceOptions.dryRun()) {
       review.confirm(
           changes > 0 ? rebalanceOptions.consent() : UserConsent.GIVEN,

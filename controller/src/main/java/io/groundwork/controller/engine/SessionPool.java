@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Holds the open sessions of a run, by host. */
 public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable {
@@ -73,6 +74,17 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   /** Lets the run change hosts. Only the review calls this. */
   public void allowChanges() {
     isReviewed = true;
+  }
+
+  /** Lets only this work change hosts. Only the review calls this. */
+  public <T> T allowChangesDuring(Supplier<T> work) {
+    boolean wasReviewed = isReviewed;
+    isReviewed = true;
+    try {
+      return work.get();
+    } finally {
+      isReviewed = wasReviewed;
+    }
   }
 
   private void requireReview() {

@@ -97,7 +97,10 @@ public final class RemoveOperation implements Operation {
         review
             .require(rest, hosts -> new Departure(remaining.plan(), leaving.removal(), deletesData))
             .plan();
-    PartitionRebalance moves = planMoves(others, leaving);
+    PartitionRebalance moves =
+        leaving.host().has(HostRemoval.KAFKA)
+            ? review.resume(() -> planMoves(others, leaving))
+            : null;
     HostKeyRetirement keys =
         HostKeyRetirement.ofRemoved(others, leaving.reached(), rest, leaving.host());
     List<String> changes = remaining.announce(plan, removeOptions.dryRun());
@@ -153,11 +156,8 @@ public final class RemoveOperation implements Operation {
     return hosts;
   }
 
-  /** Plans the moves of its partitions; returns null if the host is not a broker. */
-  private @Nullable PartitionRebalance planMoves(RunContext others, LeavingHost leaving) {
-    if (!leaving.host().has(HostRemoval.KAFKA)) {
-      return null;
-    }
+  /** Plans the moves of its partitions, after those of an interrupted run have ended. */
+  private PartitionRebalance planMoves(RunContext others, LeavingHost leaving) {
     PartitionRebalance moves =
         new PartitionRebalance(
             others, leaving.moveSteps(), removeOptions.bytesPerSecond(), removeOptions.dryRun());

@@ -18,16 +18,16 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs every {@link ReviewCheck} on what a command is about to do, reports the findings, and asks
  * for consent once, with all that the change costs. A run that holds locks cannot change anything
- * before {@link #confirm}: the {@link SessionPool} refuses that.
+ * before {@link #confirm}, except in {@link #resume}: the {@link SessionPool} refuses that.
  */
 public final class ChangeReview {
   /** The commands after which the inventory describes what is on the hosts of their plan. */
@@ -104,6 +104,22 @@ public final class ChangeReview {
     return change;
   }
 
+  /**
+   * Lets a command that has passed the review finish what is under way, before it plans the rest
+   * and asks: partitions that are already moving get its throttle, and are waited for.
+   */
+  public <T> T resume(Supplier<T> planner) {
+    IntendedChange unused = requirePassed();
+    return context.sessionPool().allowChangesDuring(planner);
+  }
+
+  private IntendedChange requirePassed() {
+    if (passed == null) {
+      throw new IllegalStateException("the change has not passed the review");
+    }
+    return passed;
+  }
+
   /** Allows the change. Asks only if the review has found something that needs consent. */
   public void confirm(UserConsent consent) {
     confirm(consent, List.of());
@@ -116,10 +132,7 @@ public final class ChangeReview {
    * @throws RunAbortedException if the user does not agree
    */
   public void confirm(UserConsent consent, List<String> question) {
-    IntendedChange change = passed;
-    if (change == null) {
-      throw new IllegalStateException("the change has not passed the review");
-    }
+    IntendedChange change = requirePassed();
     List<String> sentences = new ArrayList<>(records.question());
     sentences.addAll(losses);
     sentences.addAll(question);
@@ -135,7 +148,7 @@ public final class ChangeReview {
 
   /** Updates the hosts' records of their cluster, once the removal has been carried out. */
   public void recordRemoval() {
-    IntendedChange change = Objects.requireNonNull(passed);
+    IntendedChange change = requirePassed();
     IntendedChange.Removal removal = change.removal();
     if (removal != null) {
       records.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);

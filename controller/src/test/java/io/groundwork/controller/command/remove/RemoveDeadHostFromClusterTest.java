@@ -7,8 +7,12 @@ import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.Drift;
+import io.groundwork.controller.command.RebalanceOperation;
+import io.groundwork.controller.command.RebalanceOperation.Measure;
+import io.groundwork.controller.command.RebalanceOperation.RebalanceOptions;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.fixture.FakeTopicCluster;
@@ -44,6 +48,7 @@ class RemoveDeadHostFromClusterTest {
   private PlanContextBuilder cluster = PlanContextBuilder.nodes(0);
   private RunScenario scenario = new RunScenario(cluster);
   private String deadAddress = "";
+  private Runnable onThrottle = () -> {};
 
   @Test
   void replicasMoveToTheOtherBrokers() {
@@ -148,6 +153,46 @@ class RemoveDeadHostFromClusterTest {
     assertThat(moved)
         .singleElement()
         .satisfies(m -> assertThat(m.to()).doesNotContain(5).hasSize(2));
+  }
+
+  @Test
+  void aRepeatedRemovalFinishesTheMovesOfAnInterruptedOne() {
+    createCluster(5);
+    interruptedMove(5);
+    HostStates unused = remove(false);
+
+    assertThat(failures()).isEmpty();
+    assertThat(scenario.exit()).isZero();
+    assertThat(notes())
+        .anyMatch(note -> note.startsWith("waiting for partitions that are already"));
+  }
+
+  @Test
+  void aRebalanceFinishesInterruptedMovesBeforeItPlans() {
+    createCluster(5);
+    cluster.remove("/hosts/node5");
+    scenario = new RunScenario(cluster);
+    scenario.nodes.values().forEach(node -> node.answers = this::answer);
+    interruptedMove(4);
+    HostStates unused =
+        scenario.run(
+            new RebalanceOperation(
+                new RebalanceOptions(1 << 20, Measure.replicas, false, UserConsent.GIVEN)));
+
+    assertThat(failures()).isEmpty();
+    assertThat(scenario.exit()).isZero();
+    assertThat(notes())
+        .anyMatch(note -> note.startsWith("waiting for partitions that are already"));
+  }
+
+  /** Adds a replica on its way to broker 3. It arrives once the run has set its throttle. */
+  private void interruptedMove(int from) {
+    partition("t", List.of(1, 2), List.of(1, 2));
+    List<Integer> all = List.of(3, 1, 2, from);
+    partitions.put(
+        "t-0",
+        new PartitionLayout("t", 0, 1, all, List.of(1, 2), List.of(3), List.of(from), sizes(all)));
+    onThrottle = () -> partition("t", List.of(3, 1, 2), List.of(3, 1, 2));
   }
 
   @Test
@@ -289,6 +334,10 @@ class RemoveDeadHostFromClusterTest {
     if (query instanceof KafkaQuery.Layout) {
       List<Integer> brokers = IntStream.range(1, cluster.hosts().size()).boxed().toList();
       return new Answer.Layout(brokers, List.copyOf(partitions.values()));
+    }
+    if (query instanceof ReplicaQuery.SetOwnThrottles) {
+      onThrottle.run();
+      onThrottle = () -> {};
     }
     if (query instanceof KafkaQuery.Reassign reassign) {
       reassign.moves().forEach(this::move);
