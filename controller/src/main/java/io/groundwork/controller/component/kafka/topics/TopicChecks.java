@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.TopicReview;
 import io.groundwork.agent.topics.TopicRisk;
@@ -143,10 +144,15 @@ public final class TopicChecks {
     }
   }
 
-  /** Reports topics that cannot be read. Those listed with few replicas may have more now. */
+  /**
+   * Reports topics that cannot be read. They may have more replicas and messages than they keep.
+   */
   private void reportUnreviewed(List<WantedTopic> topics, String why, Findings findings) {
     findings.add(unreviewed(topics, why));
     for (WantedTopic topic : topics) {
+      if (topic.accepted().stream().anyMatch(each -> each != RiskyValue.PARTITIONS)) {
+        withFewerMessages.add(topic.name() + " (not counted)");
+      }
       Integer replicas = topic.replicas();
       if (replicas != null && replicas < brokers.replication()) {
         withFewerReplicas.add(topic.name() + " (to " + replicas + ", if it has more)");

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -50,10 +51,27 @@ public final class TopicPhases {
     return phase(BEFORE_RESTARTS, part, retention.gates());
   }
 
-  /** Returns the phase after all restarts; none without topics. */
+  /** Returns the phases after all restarts; none without topics. */
   public List<Phase> rest() {
+    if (topics.isEmpty()) {
+      return List.of();
+    }
     Gate ready = new TopicsReady(brokers, topics.stream().map(WantedTopic::name).toList());
-    return topics.isEmpty() ? List.of() : phase(AFTER_RESTARTS, Part.ALL, List.of(ready));
+    List<Phase> phases = new ArrayList<>(phase(AFTER_RESTARTS, Part.ALL, List.of(ready)));
+    if (!acceptances.isEmpty()) {
+      phases.add(recordOnOtherBrokers());
+    }
+    return phases;
+  }
+
+  /** A used entry must stay used when the host that changes topics is removed or reinstalled. */
+  private Phase recordOnOtherBrokers() {
+    Resource record =
+        new KafkaAcceptances(Broker.UNIT, brokers.servers(), Route.OWN_BROKER, acceptances);
+    Map<String, List<Resource>> work = new LinkedHashMap<>();
+    brokers.reachable().forEach(each -> work.put(each.name(), List.of(record)));
+    work.remove(brokers.queryHost());
+    return new Phase(Broker.NAME, "Accepted losses", work);
   }
 
   /** Inserts phases before the first one that writes the brokers' files or restarts them. */
@@ -69,9 +87,9 @@ public final class TopicPhases {
     return List.copyOf(all);
   }
 
-  /** Checks whether a phase changes topics. */
+  /** Checks whether a phase changes topics, or records that. */
   public static boolean changesTopics(Phase phase) {
-    return phase.has(KafkaTopics.class);
+    return phase.has(KafkaTopics.class) || phase.has(KafkaAcceptances.class);
   }
 
   /** Checks whether a phase is the one after all restarts, also if --limit has emptied it. */

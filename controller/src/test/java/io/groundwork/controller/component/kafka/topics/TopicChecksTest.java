@@ -210,6 +210,27 @@ class TopicChecksTest {
   }
 
   @Test
+  void theQuestionStatesWhatAnUnusedEntryMayDeleteInAStoppedCluster() {
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+    plan("{clicks: {retention: 1d, accept: [retention/1d]}, orders: {retention: 1d}}");
+    assertThat(findings.losses())
+        .containsExactly("Kafka will delete messages of clicks (not counted) for good.");
+
+    cluster.facts("node2").file(UsedAcceptances.EVIDENCE, "used=clicks retention.ms 86400000 1");
+    plan("{clicks: {retention: 1d, accept: [retention/1d]}}");
+    assertThat(findings.losses()).isEmpty();
+  }
+
+  @Test
+  void everyBrokerRecordsTheUsedEntries() {
+    plan("{clicks: {retention: 1d, accept: [retention/1d]}}");
+
+    for (String host : cluster.hosts()) {
+      assertThat(cluster.resources("kafka", host)).anyMatch(KafkaAcceptances.class::isInstance);
+    }
+  }
+
+  @Test
   void aFailedMeasurementIsNamed() {
     kafka.failing = TopicQuery.Measure.class;
 
