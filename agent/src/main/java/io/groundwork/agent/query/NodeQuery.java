@@ -36,7 +36,7 @@ public sealed interface NodeQuery
         NodeQuery.DiskUsage,
         NodeQuery.DeletedReplicas,
         NodeQuery.TopicIds,
-        NodeQuery.Configuration,
+        NodeQuery.ConfigurationText,
         NodeQuery.SysctlOverrides,
         NodeQuery.Uncopied,
         NodeQuery.UnitWork,
@@ -230,7 +230,7 @@ public sealed interface NodeQuery
    * Reads a service's configuration file. Answered with {@link Answer.Text}, which may hold
    * secrets.
    */
-  record Configuration(String path, int timeoutMillis) implements NodeQuery, ReadOnly {}
+  record ConfigurationText(String path, int timeoutMillis) implements NodeQuery, ReadOnly {}
 
   /**
    * Finds the files that give kernel settings another value after Groundwork's own files were read.

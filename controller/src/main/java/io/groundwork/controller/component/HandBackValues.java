@@ -17,13 +17,13 @@ import java.util.Optional;
  *
  * @param file the member's configuration file
  */
-public record HandBackValues(String component, String file, Comparison comparison) {
+public record HandBackValues(String component, String file, ValueComparison comparison) {
 
   private static final int MILLIS = 10_000;
 
   /** Compares two sets of properties as the service reads them. */
   @FunctionalInterface
-  public interface Comparison {
+  public interface ValueComparison {
     List<PropertyChange> changes(Map<String, String> started, FormerMember former);
   }
 
@@ -45,7 +45,7 @@ public record HandBackValues(String component, String file, Comparison compariso
       }
       HostCheck check = new HostCheck(findings, host.name(), "hand-back-values");
       String copy = ServiceStartRecord.copyPath(handBack.unit(), file);
-      Answer answer = nodeQueries.ask(host.name(), new NodeQuery.Configuration(copy, MILLIS));
+      Answer answer = nodeQueries.ask(host.name(), new NodeQuery.ConfigurationText(copy, MILLIS));
       if (!(answer instanceof Answer.Text started)) {
         check.warning(
             "the values of " + component + " that go back cannot be listed",

@@ -63,7 +63,7 @@ public final class QueryHandler implements AutoCloseable {
         q -> new DiskFree(new LiveView(), new SystemCommands()).answer(q));
     on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
     on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
-    on(NodeQuery.Configuration.class, q -> ConfigurationReader.answer(q, new LiveView()));
+    on(NodeQuery.ConfigurationText.class, q -> ConfigurationTextReader.answer(q, new LiveView()));
     on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));
     on(NodeQuery.Uncopied.class, q -> DirectoryCopies.answer(q, new LiveView()));
     on(NodeQuery.UnitWork.class, q -> new ServiceActivity(ROOT, new SystemCommands()).of(q.unit()));

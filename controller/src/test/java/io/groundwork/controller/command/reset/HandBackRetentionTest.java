@@ -43,7 +43,7 @@ class HandBackRetentionTest {
   private final Map<String, String> startedFiles = new HashMap<>();
   private final FakeQueries nodes =
       (host, query) ->
-          query instanceof NodeQuery.Configuration file
+          query instanceof NodeQuery.ConfigurationText file
               ? new Answer.Text(startedFiles.get(host + file.path()))
               : kafka.answer(host, query);
 

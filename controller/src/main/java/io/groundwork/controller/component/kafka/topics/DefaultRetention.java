@@ -38,7 +38,7 @@ record DefaultRetention(
           .toList();
 
   /** Whether the run starts the brokers with their former policy before it lowers the default. */
-  enum Start {
+  enum FirstStart {
     /** A gate then decides what the plan cannot. */
     WITH_FORMER_POLICY,
     DIRECT
@@ -59,7 +59,7 @@ record DefaultRetention(
   }
 
   /** Checks the topics of a running cluster. */
-  void check(TopicReader reader, Start start, Findings findings) {
+  void check(TopicReader reader, FirstStart start, Findings findings) {
     Map<String, TopicState> states;
     try {
       states = read(reader);
@@ -87,9 +87,9 @@ record DefaultRetention(
   }
 
   /** Checks what can be said while the topics are unknown. */
-  void checkUnread(String reason, Start start, Findings findings) {
+  void checkUnread(String reason, FirstStart start, Findings findings) {
     reportUncounted(reason, start, findings);
-    if (start == Start.DIRECT && !possiblyLate().isEmpty()) {
+    if (start == FirstStart.DIRECT && !possiblyLate().isEmpty()) {
       findings.add(
           tooEarly(
               possiblyLate(), "it is unknown whether they have these settings yet: " + reason));
@@ -208,7 +208,7 @@ record DefaultRetention(
         lower.adviceForLateTopics());
   }
 
-  private void reportUncounted(String why, Start start, Findings findings) {
+  private void reportUncounted(String why, FirstStart start, Findings findings) {
     findings.add(uncounted(why, start));
     if (lower.hasAcceptedPart()) {
       findings.addLoss(
@@ -218,13 +218,13 @@ record DefaultRetention(
     }
   }
 
-  private Finding uncounted(String why, Start start) {
+  private Finding uncounted(String why, FirstStart start) {
     String seen = "what " + lower.subject() + " deletes cannot be counted";
     if (lower.unaccepted().isEmpty()) {
       return warning(seen, why);
     }
     String both = why + "; " + lower.reason();
-    return start == Start.DIRECT
+    return start == FirstStart.DIRECT
         ? finding(
             Level.ERROR,
             seen,

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.topics;
 
 import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.TopicReader.PolicyChange;
-import io.groundwork.controller.component.kafka.topics.RetentionLines.Line;
+import io.groundwork.controller.component.kafka.topics.RetentionLines.RetentionLine;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -14,10 +14,13 @@ import java.util.stream.Collectors;
  *     delete is refused
  */
 record LowerDefault(
-    Cause cause, RetentionLines former, RetentionLines wanted, List<RiskyValue> unaccepted) {
+    DefaultSource source,
+    RetentionLines former,
+    RetentionLines wanted,
+    List<RiskyValue> unaccepted) {
 
   /** What brings the lower default. */
-  enum Cause {
+  enum DefaultSource {
     /** The inventory: a line of kafka.properties accepts the value. */
     EDIT,
     /** The former installation's files: reset --accept does. */
@@ -33,12 +36,12 @@ record LowerDefault(
         wanted.lowerThan(started).stream()
             .filter(
                 setting -> {
-                  Line line = wanted.inForce(setting);
+                  RetentionLine line = wanted.inForce(setting);
                   return !wanted.has(setting)
                       || line.value().equals(started.values().get(line.name()));
                 })
             .toList();
-    return new LowerDefault(Cause.EDIT, started, wanted, missing);
+    return new LowerDefault(DefaultSource.EDIT, started, wanted, missing);
   }
 
   /** Describes a hand-back. An accepted value may have another unit than the former file. */
@@ -52,7 +55,7 @@ record LowerDefault(
                         || restored.lowerThan(accepted).contains(setting)
                         || accepted.lowerThan(restored).contains(setting))
             .toList();
-    return new LowerDefault(Cause.HAND_BACK, started, restored, unnamed);
+    return new LowerDefault(DefaultSource.HAND_BACK, started, restored, unnamed);
   }
 
   /** Checks whether anything is lower at all. */
@@ -79,7 +82,9 @@ record LowerDefault(
 
   /** Names the default, as the subject of a sentence. */
   String subject() {
-    return cause == Cause.EDIT ? "the brokers' new default" : "the former installation's default";
+    return source == DefaultSource.EDIT
+        ? "the brokers' new default"
+        : "the former installation's default";
   }
 
   /** Says where the unaccepted values come from. */
@@ -87,7 +92,7 @@ record LowerDefault(
     String now = join(" and ", setting -> former.inForce(setting).toString());
     return "the brokers were started with "
         + now
-        + (cause == Cause.EDIT
+        + (source == DefaultSource.EDIT
             ? ", which is missing in the inventory, and would get "
             : ", and would go back to ")
         + join(" and ", setting -> wanted.inForce(setting).toString());
@@ -95,7 +100,7 @@ record LowerDefault(
 
   /** Says how to keep the messages of the unaccepted values, and how to give them up. */
   String advice() {
-    if (cause == Cause.HAND_BACK) {
+    if (source == DefaultSource.HAND_BACK) {
       return "To keep a topic's messages, give it its own retention and cleanup in kafka.topics,"
           + " and run install first. To give them up, add "
           + join(" ", setting -> "--accept " + wanted.inForce(setting).toString().replace(" ", ""))
@@ -110,13 +115,13 @@ record LowerDefault(
 
   /** Says how listed topics get their settings before the default reaches them. */
   String adviceForLateTopics() {
-    return cause == Cause.EDIT
+    return source == DefaultSource.EDIT
         ? "Restore the former default in kafka.properties. Lower it once an install without --limit has given these topics their settings."
         : "Run install first, which gives these topics their settings.";
   }
 
   /** If the inventory already has the coarser line, only the missing one can accept its value. */
-  private Line acceptingLine(RiskyValue setting) {
+  private RetentionLine acceptingLine(RiskyValue setting) {
     return setting == RiskyValue.RETENTION && wanted.has(setting)
         ? wanted.timeAs(former.inForce(setting))
         : wanted.inForce(setting);

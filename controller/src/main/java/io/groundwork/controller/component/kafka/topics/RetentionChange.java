@@ -10,7 +10,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.SettingOverride;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.topics.DefaultRetention.Start;
+import io.groundwork.controller.component.kafka.topics.DefaultRetention.FirstStart;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -121,7 +121,8 @@ public final class RetentionChange {
    */
   public boolean needsSecondRound() {
     return !gates().isEmpty()
-        && byHost.values().stream().allMatch(each -> each.cause() == LowerDefault.Cause.EDIT)
+        && byHost.values().stream()
+            .allMatch(each -> each.source() == LowerDefault.DefaultSource.EDIT)
         && brokers.reachable().stream().noneMatch(each -> each.process().isForeign())
         && brokers.reachable().stream()
             .anyMatch(each -> hasRun(each) && !each.process().isListening());
@@ -158,7 +159,7 @@ public final class RetentionChange {
    * @param changedFirst the topics whose settings the run changes before the gate
    */
   public void check(Set<String> changedFirst, NodeQueries nodeQueries, Findings findings) {
-    Start start = needsSecondRound() ? Start.WITH_FORMER_POLICY : Start.DIRECT;
+    FirstStart start = needsSecondRound() ? FirstStart.WITH_FORMER_POLICY : FirstStart.DIRECT;
     for (DefaultRetention each : defaults(changedFirst)) {
       if (ClusterTopics.canBeRead(brokers)) {
         each.check(ClusterTopics.reader(brokers, nodeQueries), start, findings);

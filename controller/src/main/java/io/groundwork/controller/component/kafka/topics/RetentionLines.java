@@ -23,7 +23,7 @@ public record RetentionLines(Map<String, String> values) {
       Map.of(HOURS, "168", BYTES, "-1", CLEANUP, "delete");
 
   /** One property with its value. */
-  record Line(String name, String value) {
+  record RetentionLine(String name, String value) {
 
     /** Returns it as a properties file has it. */
     @Override
@@ -73,11 +73,12 @@ public record RetentionLines(Map<String, String> values) {
   }
 
   /** Returns the line that counts for a setting, or Kafka's default. The finest unit counts. */
-  Line inForce(RiskyValue setting) {
+  RetentionLine inForce(RiskyValue setting) {
     List<String> names = names(setting);
     String name =
         names.stream().filter(values::containsKey).findFirst().orElse(names.get(names.size() - 1));
-    return new Line(name, Objects.requireNonNull(values.getOrDefault(name, DEFAULTS.get(name))));
+    return new RetentionLine(
+        name, Objects.requireNonNull(values.getOrDefault(name, DEFAULTS.get(name))));
   }
 
   /** Checks whether there is a line for a setting. */
@@ -99,8 +100,8 @@ public record RetentionLines(Map<String, String> values) {
   }
 
   /** Returns the retention time in the unit of another line, which must not be coarser. */
-  Line timeAs(Line other) {
-    return new Line(other.name(), Long.toString(policy().millis() / unit(other)));
+  RetentionLine timeAs(RetentionLine other) {
+    return new RetentionLine(other.name(), Long.toString(policy().millis() / unit(other)));
   }
 
   /** Returns all properties of a broker, with these lines in place of its own. */
@@ -121,7 +122,7 @@ public record RetentionLines(Map<String, String> values) {
   }
 
   /** A negative number is no limit, and one that is too large to count is none either. */
-  private static long limit(Line line) {
+  private static long limit(RetentionLine line) {
     try {
       long number = Long.parseLong(line.value());
       return number < 0 ? RetentionPolicy.UNLIMITED : Math.multiplyExact(number, unit(line));
@@ -130,7 +131,7 @@ public record RetentionLines(Map<String, String> values) {
     }
   }
 
-  private static long unit(Line line) {
+  private static long unit(RetentionLine line) {
     return UNITS.getOrDefault(line.name(), 1L);
   }
 }

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Reads the configuration file of a service. */
-final class ConfigurationReader {
+final class ConfigurationTextReader {
 
   private static final int MOST = 1 << 20;
 
-  private ConfigurationReader() {}
+  private ConfigurationTextReader() {}
 
-  static Answer answer(NodeQuery.Configuration query, NodeView view) {
+  static Answer answer(NodeQuery.ConfigurationText query, NodeView view) {
     try {
       return new Answer.Text(new String(view.read(query.path(), MOST), StandardCharsets.UTF_8));
     } catch (IOException e) {
