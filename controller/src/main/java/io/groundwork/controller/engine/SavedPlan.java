@@ -9,6 +9,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan.Item;
+import io.groundwork.controller.engine.PlannedChanges.Change;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
@@ -148,9 +149,6 @@ public final class SavedPlan {
         planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
   }
 
-  /** A resource that a plan changes. */
-  private record Change(String host, String component, String phase, String resource) {}
-
   /**
    * Refuses to continue if a new plan is not the same for all hosts that take part in this run.
    * Unreachable hosts and the other members of their clusters do not.
@@ -158,17 +156,18 @@ public final class SavedPlan {
    * @throws RunAbortedException if it is not; what has changed was reported for each host
    */
   public void requireSame(RunContext context, ClusterPlan plan) {
-    Map<Change, List<Difference>> saved = new LinkedHashMap<>();
+    PlannedChanges reviewed = new PlannedChanges();
     Set<String> missing = new LinkedHashSet<>(context.runInputs().inventory().hosts().keySet());
     missing.removeAll(plan.planContext().facts().keySet());
     for (LogEntry entry : log.of("resource")) {
       if (!missing.contains(entry.host())) {
-        saved.put(
+        reviewed.add(
             new Change(
                 entry.host(), entry.text("component"), entry.text("phase"), entry.text("resource")),
             entry.objects("differences").stream().map(SavedPlan::difference).toList());
       }
     }
+    Map<Change, List<Difference>> saved = reviewed.byResource();
     Map<Change, List<Difference>> current =
         changes(plan, InventorySecrets.mask(context.runInputs().inventory()));
     Map<String, List<String>> reasons = new TreeMap<>();
@@ -194,19 +193,19 @@ public final class SavedPlan {
 
   private static Map<Change, List<Difference>> changes(
       ClusterPlan plan, UnaryOperator<String> mask) {
-    Map<Change, List<Difference>> changes = new LinkedHashMap<>();
+    PlannedChanges changes = new PlannedChanges();
     for (List<Item> items : plan.itemsByHost().values()) {
       for (Item item : items) {
         if (item.hasDrift()) {
           Phase phase = item.hostPhase().phase();
-          changes.put(
+          changes.add(
               new Change(
                   item.hostPhase().host(), phase.component(), phase.title(), item.resource().id()),
               PlanFile.recorded(item.observation().drift().differences(), mask));
         }
       }
     }
-    return changes;
+    return changes.byResource();
   }
 
   /** Returns what has changed since the plan was made; empty if it is the same. */

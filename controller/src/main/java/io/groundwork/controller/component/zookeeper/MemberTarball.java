@@ -1,7 +1,9 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.LoginPath;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.ProgramDirectory;
@@ -9,6 +11,7 @@ import io.groundwork.controller.component.ReleaseVersionCheck;
 import io.groundwork.controller.component.TarballService;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.inventory.Host;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +21,12 @@ import java.util.Optional;
  * @param directory below /opt, in which its versions are unpacked
  */
 record MemberTarball(Host host, ArchiveFile archive, String directory) {
+  private static final String VARIABLES = "/etc/profile.d/zz-groundwork-zookeeper-variables.sh";
+  private static final String LOGIN_PATH = LoginPath.of(ZooKeeper.NAME).path();
+
+  static List<String> evidence() {
+    return List.of(VARIABLES, LOGIN_PATH);
+  }
 
   static MemberTarball of(PlanContext planContext, Host host) {
     return new MemberTarball(
@@ -43,8 +52,10 @@ record MemberTarball(Host host, ArchiveFile archive, String directory) {
    * Returns the file that shows zkServer.sh the configuration; empty if the tarball lacks the
    * script. The scripts put ZOOCFGDIR on their class path, so they need a logging configuration of
    * their own: with the server's, they would write to its log file and rotate it.
+   *
+   * <p>A member that 1.0.0 or 1.1.0 has installed has only the file for PATH. That is no drift.
    */
-  Optional<File> loginVariables() {
+  Optional<File> loginVariables(Facts facts) {
     String text =
         """
         # Written by Groundwork; its next run undoes what is changed here.
@@ -52,10 +63,11 @@ record MemberTarball(Host host, ArchiveFile archive, String directory) {
         export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:--Dlogback.configurationFile=%1$s/logback.xml -Dlog4j.configuration=file:%1$s/log4j.properties}"
         """
             .formatted("/opt/" + directory + "/current/conf");
-    String path = "/etc/profile.d/zz-groundwork-zookeeper-variables.sh";
-    return isKafkas()
+    boolean isOfEarlierRelease =
+        facts.files().containsKey(LOGIN_PATH) && !facts.files().containsKey(VARIABLES);
+    return isKafkas() || isOfEarlierRelease
         ? Optional.empty()
-        : Optional.of(new File(path, text, "root", "root", "0644", false));
+        : Optional.of(new File(VARIABLES, text, "root", "root", "0644", false));
   }
 
   /** Checks for logback, which ZooKeeper has from 3.8 on. Kafka replaces it by log4j. */

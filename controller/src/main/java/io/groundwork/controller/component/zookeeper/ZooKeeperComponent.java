@@ -91,6 +91,7 @@ public final class ZooKeeperComponent implements MemberComponent {
         .evidence(ServerLists.evidence())
         .evidence(ZooKeeperListeners.evidence())
         .evidence(RunningMember.evidence())
+        .evidence(MemberTarball.evidence())
         .evidence(ZooKeeper.keptFiles(host).evidence())
         .evidence(ProgramDirectory.evidence(ZooKeeper.NAME))
         .evidence(List.of(MyId.path(host)))
