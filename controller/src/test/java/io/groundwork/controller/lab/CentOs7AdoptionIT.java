@@ -33,8 +33,8 @@ class CentOs7AdoptionIT {
       """
       mv /usr/bin/systemctl /usr/bin/systemctl.real
       mv /srv/systemctl /usr/bin/systemctl
-      mkdir -p /srv/java /srv/kafka /data
-      tar -xzf /srv/java.tgz -C /srv/java --strip-components=1
+      mkdir -p /srv/temurin /srv/kafka /data
+      tar -xzf /srv/java.tgz -C /srv/temurin --strip-components=1
       tar -xzf /srv/kafka.tgz -C /srv/kafka --strip-components=1
       cat >/srv/server.properties <<END
       process.roles=broker,controller
@@ -48,10 +48,10 @@ class CentOs7AdoptionIT {
       transaction.state.log.replication.factor=1
       transaction.state.log.min.isr=1
       END
-      JAVA_HOME=/srv/java /srv/kafka/bin/kafka-storage.sh format -t aGFuZG1hZGUtY2x1c3Rlcg -c /srv/server.properties
+      JAVA_HOME=/srv/temurin /srv/kafka/bin/kafka-storage.sh format -t aGFuZG1hZGUtY2x1c3Rlcg -c /srv/server.properties
       cat >/etc/systemd/system/queue.service <<END
       [Service]
-      Environment=JAVA_HOME=/srv/java "KAFKA_HEAP_OPTS=-Xms512m -Xmx512m"
+      Environment=JAVA_HOME=/srv/temurin "KAFKA_HEAP_OPTS=-Xms512m -Xmx512m"
       ExecStart=/srv/kafka/bin/kafka-server-start.sh /srv/server.properties
       [Install]
       WantedBy=multi-user.target
