@@ -414,6 +414,16 @@
       </properties>
     </profile>
     <profile>
+      <!-- A warning fails the build. Later JDKs add warnings of their own, which must not keep a user from building. -->
+      <id>no-warnings</id>
+      <activation>
+        <jdk>[17,18)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
       <!-- target/bundled: the libraries of each module and the list of their licences, for the notices of a release. -->
       <id>release</id>
       <build>

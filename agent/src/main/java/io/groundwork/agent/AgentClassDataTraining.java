@@ -158,19 +158,13 @@ final class AgentClassDataTraining {
      * modes, owners and units.
      */
     private static String text(String name) {
-      switch (name) {
-        case "mode":
-          return "0644";
-        case "owner":
-        case "group":
-          return "root";
-        case "algorithm":
-          return "sha256";
-        case "unit":
-          return "groundwork-training.service";
-        default:
-          return "/nonexistent/groundwork";
-      }
+      return switch (name) {
+        case "mode" -> "0644";
+        case "owner", "group" -> "root";
+        case "algorithm" -> "sha256";
+        case "unit" -> "groundwork-training.service";
+        default -> "/nonexistent/groundwork";
+      };
     }
 
     private SampleResources() {}

@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -56,7 +57,7 @@ public final class Masker {
     }
   }
 
-  private static void collect(String secret, TreeSet<String> into) {
+  private static void collect(String secret, Set<String> into) {
     String whole = secret.strip();
     if (whole.length() >= SHORTEST) {
       into.add(whole);

@@ -68,6 +68,7 @@ final class MigrationZnodes {
   }
 
   /** Does the work in a session of its own. */
+  @SuppressWarnings("try") // An interrupted close is passed on.
   static Answer in(String connect, String chroot, QueryDeadline deadline, Work work)
       throws UnansweredException, InterruptedException {
     try (ZkClient client = new ZkClient(connect)) {

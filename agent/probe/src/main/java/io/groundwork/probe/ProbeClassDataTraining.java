@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
@@ -114,7 +115,7 @@ final class ProbeClassDataTraining {
           new KafkaConsumer<>(KafkaClientProperties.consumer(nobody, deadline));
       consumer.assign(List.of(new TopicPartition("none", 0)));
       consumer.poll(Duration.ofMillis(deadline.remainingMillis()));
-      consumer.close(Duration.ZERO);
+      consumer.close(CloseOptions.timeout(Duration.ZERO));
       loadProtocol();
     }
 

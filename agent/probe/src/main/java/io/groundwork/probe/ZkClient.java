@@ -14,6 +14,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 
 /** A ZooKeeper session. */
+@SuppressWarnings("try") // ZooKeeper's own close can be interrupted.
 final class ZkClient implements Watcher, AutoCloseable {
   /**
    * The requested session timeout. Servers limit it with their own settings. It matters only if the

@@ -180,8 +180,8 @@ final class ZkPipeline {
     for (int i = 0; i < some.size(); i++) {
       Read read = some.get(i);
       OpResult result = results.get(i);
-      if (result instanceof OpResult.GetDataResult) {
-        deliver(read.resultHandler(), bytes(((OpResult.GetDataResult) result).getData()));
+      if (result instanceof OpResult.GetDataResult data) {
+        deliver(read.resultHandler(), bytes(data.getData()));
       } else {
         int error = ((OpResult.ErrorResult) result).getErr();
         deliver(read.resultHandler(), found(error, read.path()) ? new byte[0] : null);

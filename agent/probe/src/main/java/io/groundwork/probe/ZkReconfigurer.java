@@ -132,17 +132,15 @@ final class ZkReconfigurer {
    */
   private void requireWorthAnother(KeeperException e) throws UnansweredException {
     switch (e.code()) {
-      case NOAUTH:
-        throw refused(
-            "it does not accept the secret in "
-                + query.secret()
-                + "; was it started with another one?");
-      case RECONFIGDISABLED:
-        throw refused("its leader was started without dynamic reconfiguration");
-      case BADARGUMENTS:
-      case UNIMPLEMENTED:
-        throw refused(ClientErrors.describe(e));
-      default:
+      case NOAUTH ->
+          throw refused(
+              "it does not accept the secret in "
+                  + query.secret()
+                  + "; was it started with another one?");
+      case RECONFIGDISABLED ->
+          throw refused("its leader was started without dynamic reconfiguration");
+      case BADARGUMENTS, UNIMPLEMENTED -> throw refused(ClientErrors.describe(e));
+      default -> {}
     }
   }
 

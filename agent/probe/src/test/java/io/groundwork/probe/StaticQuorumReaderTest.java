@@ -80,7 +80,7 @@ class StaticQuorumReaderTest {
   }
 
   private ServerSocket listen() throws IOException {
-    ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     sockets.add(socket);
     return socket;
   }
@@ -111,7 +111,7 @@ class StaticQuorumReaderTest {
                 answer(request, state),
                 request.apiVersion());
         out.writeInt(bytes.remaining());
-        out.write(bytes.array(), 0, bytes.remaining());
+        out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
       }
     } catch (EOFException | SocketException e) {
       // The client or the test has ended.

@@ -41,7 +41,6 @@ final class PathReport {
         text.append(fullFileSystems(path, view.space(path)));
       } catch (IOException e) {
         // The section about disk space contains the error.
-        continue;
       }
     }
     return text.toString();

@@ -9,8 +9,8 @@ public final class ErrorMessages {
 
   /** Returns what went wrong, and why. */
   public static String describe(Throwable error) {
-    if (error instanceof FileSystemException) {
-      return file((FileSystemException) error);
+    if (error instanceof FileSystemException ofFile) {
+      return file(ofFile);
     }
     String message = error.getMessage();
     if (error instanceof Error || error instanceof RuntimeException) {

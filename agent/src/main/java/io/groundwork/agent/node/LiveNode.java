@@ -57,13 +57,11 @@ public final class LiveNode extends LiveView implements Node {
   @Override
   public String change(NodeQuery query) throws IOException {
     Answer answer = queryHandler.apply(query);
-    if (answer instanceof Answer.Text) {
-      return ((Answer.Text) answer).text();
+    if (answer instanceof Answer.Text text) {
+      return text.text();
     }
     throw new IOException(
-        answer instanceof Answer.Failure
-            ? ((Answer.Failure) answer).reason()
-            : "unexpected answer");
+        answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
   }
 
   @Override

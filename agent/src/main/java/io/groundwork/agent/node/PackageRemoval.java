@@ -34,7 +34,7 @@ final class PackageRemoval {
         manager.equals("apt")
             ? steps(commandResult.output())
             : TransactionTable.removedPackages(commandResult.output());
-    return gone.isEmpty() || manager.equals("apt") && !commandResult.ok()
+    return gone.isEmpty() || (manager.equals("apt") && !commandResult.ok())
         ? new RemovalPreview(Set.of(), end(commandResult.output()))
         : new RemovalPreview(gone, "");
   }

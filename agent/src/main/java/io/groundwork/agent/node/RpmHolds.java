@@ -94,7 +94,8 @@ public final class RpmHolds {
   /** Returns whether a pattern with * and ? matches the name. */
   private static boolean matches(String pattern, String name) {
     StringBuilder regex = new StringBuilder();
-    for (char c : pattern.toCharArray()) {
+    for (int i = 0; i < pattern.length(); i++) {
+      char c = pattern.charAt(i);
       regex.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(String.valueOf(c)));
     }
     return name.matches(regex.toString());

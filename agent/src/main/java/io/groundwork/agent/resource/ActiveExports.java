@@ -75,6 +75,6 @@ final class ActiveExports {
   private static boolean isSame(String wanted, String live) {
     return live.equalsIgnoreCase(wanted)
         || live.regionMatches(true, 0, wanted + ".", 0, wanted.length() + 1)
-        || wanted.equals("*") && live.isEmpty();
+        || (wanted.equals("*") && live.isEmpty());
   }
 }

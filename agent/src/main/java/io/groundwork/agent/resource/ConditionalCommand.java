@@ -66,12 +66,12 @@ public record ConditionalCommand(
       return node.stat(creates) == null ? creates + " does not exist" : "";
     }
     Answer answer = node.ask(new NodeQuery.ExitCode(unless, seconds * 1000));
-    if (!(answer instanceof Answer.Text)) {
+    if (!(answer instanceof Answer.Text text)) {
       throw new IOException(
           "its condition failed: "
-              + (answer instanceof Answer.Failure ? ((Answer.Failure) answer).reason() : answer));
+              + (answer instanceof Answer.Failure failure ? failure.reason() : answer));
     }
-    String code = ((Answer.Text) answer).text();
+    String code = text.text();
     return code.equals("0") ? "" : line(unless) + ": exit code " + code;
   }
 

@@ -23,10 +23,10 @@ final class ExcludeOption {
         main = line.strip().equals("[main]");
       }
       boolean first = line.matches(OPTION);
-      option = main && (first || option && isContinuation(line));
+      option = main && (first || (option && isContinuation(line)));
       String less = option ? less(line, names) : line;
       boolean empty = first && option && !less.equals(line) && less.matches(NOTHING);
-      if (!empty || i + 1 < all.size() && isContinuation(all.get(i + 1))) {
+      if (!empty || (i + 1 < all.size() && isContinuation(all.get(i + 1)))) {
         lines.add(less);
       }
     }

@@ -35,7 +35,7 @@ public final class FstabMounts {
 
   private static List<String> words(String line) {
     List<String> words = new ArrayList<>();
-    for (String word : line.strip().split("\\s+")) {
+    for (String word : line.strip().split("\\s+", -1)) {
       if (words.isEmpty() && word.startsWith("#")) {
         return List.of();
       }

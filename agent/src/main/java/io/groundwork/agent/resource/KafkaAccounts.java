@@ -53,11 +53,11 @@ public record KafkaAccounts(
       return drift.drift();
     }
     Answer answer = node.ask(new KafkaQuery.Accounts(brokers, logins, passwords, READ_MILLIS));
-    if (!(answer instanceof Answer.Tree)) {
+    if (!(answer instanceof Answer.Tree tree)) {
       wanted.forEach((what, state) -> drift.compare(what, UNANSWERED, state));
       return drift.drift();
     }
-    Map<String, String> present = ((Answer.Tree) answer).data();
+    Map<String, String> present = tree.data();
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
     if (removesOthers) {
       present.forEach((what, state) -> drift.compare(what, state, wanted.getOrDefault(what, "")));

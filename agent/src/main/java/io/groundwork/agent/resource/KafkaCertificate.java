@@ -79,7 +79,7 @@ public record KafkaCertificate(
   /** Returns what the process shows; empty if it does not answer. */
   private Map<String, String> seen(NodeView machine) {
     Answer answer = machine.ask(new NodeQuery.TlsServer(host, port, MILLIS));
-    return answer instanceof Answer.Tree ? ((Answer.Tree) answer).data() : Map.of();
+    return answer instanceof Answer.Tree tree ? tree.data() : Map.of();
   }
 
   private Drift compare(Map<String, String> seen) {

@@ -50,10 +50,10 @@ public record KafkaClusterSettings(
     UnitState broker = node.unit(unit);
     if (broker.mainPid() > 0) {
       Answer answer = node.ask(new KafkaQuery.ClusterSettings(brokers, READ_MILLIS));
-      if (answer instanceof Answer.Tree) {
+      if (answer instanceof Answer.Tree tree) {
         // Kafka does not list features that are switched off.
         features.keySet().forEach(name -> present.put(name, OFF));
-        present.putAll(((Answer.Tree) answer).data());
+        present.putAll(tree.data());
       } else {
         unknown = UNANSWERED;
       }

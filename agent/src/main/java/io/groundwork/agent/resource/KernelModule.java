@@ -176,7 +176,7 @@ public record KernelModule(String name, boolean wasAbsent) implements Resource {
       byte[] text = node.read(put().directory() + "/refcnt", 64);
       PathStatus holders = node.stat(put().directory() + "/holders");
       return !new String(text, StandardCharsets.UTF_8).strip().equals("0")
-          || holders != null && !node.list(put().directory() + "/holders").isEmpty();
+          || (holders != null && !node.list(put().directory() + "/holders").isEmpty());
     }
 
     @Override

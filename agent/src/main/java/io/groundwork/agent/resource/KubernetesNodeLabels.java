@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -92,7 +93,7 @@ public record KubernetesNodeLabels(
   }
 
   private Drift compare(
-      Map<String, String> presentLabels, TreeSet<String> presentTaints, String recorded) {
+      Map<String, String> presentLabels, SortedSet<String> presentTaints, String recorded) {
     Drift.Collector drift = new Drift.Collector();
     new TreeMap<>(labels)
         .forEach(
@@ -101,7 +102,7 @@ public record KubernetesNodeLabels(
     for (String taint : taints) {
       drift.compare(TAINT, presentTaints.contains(taint.replace("=:", ":")) ? taint : "", taint);
     }
-    for (String old : recorded.split(",")) {
+    for (String old : recorded.split(",", 0)) {
       if (presentLabels.containsKey(old) && !labels.containsKey(old)) {
         drift.add(new Difference(LABEL + old, label(presentLabels, old), REMOVED));
       } else if (presentTaints.contains(old.replace("=:", ":")) && !isReplaced(old)) {
@@ -179,7 +180,7 @@ public record KubernetesNodeLabels(
       return labels;
     }
 
-    static TreeSet<String> taints(String json) {
+    static SortedSet<String> taints(String json) {
       TreeSet<String> taints = new TreeSet<>();
       Matcher each = TAINT.matcher(json);
       while (each.find()) {

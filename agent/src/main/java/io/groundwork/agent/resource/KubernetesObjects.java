@@ -216,7 +216,7 @@ public record KubernetesObjects(String name, String manifest, String path) imple
 
     private List<ObjectName> objects(String text) {
       List<ObjectName> objects = new ArrayList<>();
-      for (String document : text.split("(?m)^---.*$")) {
+      for (String document : text.split("(?m)^---.*$", 0)) {
         String kind = first(KIND, document);
         boolean stays =
             kind.isEmpty()

@@ -56,7 +56,7 @@ public record PodRoutes(String network, Map<String, String> gateways) implements
     String table = new String(node.read(TABLE, LONGEST_TABLE), StandardCharsets.UTF_8);
     for (String line : table.lines().skip(1).toList()) {
       // Interface, destination, gateway, flags, three counters, mask: in the machine's byte order.
-      String[] words = line.strip().split("\\s+");
+      String[] words = line.strip().split("\\s+", -1);
       int destination = Integer.reverseBytes(Integer.parseUnsignedInt(words[1], HEX));
       int gateway = Integer.reverseBytes(Integer.parseUnsignedInt(words[2], HEX));
       int length = Integer.bitCount(Integer.parseUnsignedInt(words[7], HEX));

@@ -5,6 +5,7 @@ import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,7 +61,7 @@ final class SwapUnits {
   }
 
   /** Adds one unit for each device that zram-generator is configured to create. */
-  private static void addZram(NodeView node, TreeSet<String> units) throws IOException {
+  private static void addZram(NodeView node, Set<String> units) throws IOException {
     for (String file : SETTINGS) {
       addDevices(node, file, units);
       for (String name : names(node, file + ".d")) {
@@ -69,8 +70,7 @@ final class SwapUnits {
     }
   }
 
-  private static void addDevices(NodeView node, String file, TreeSet<String> units)
-      throws IOException {
+  private static void addDevices(NodeView node, String file, Set<String> units) throws IOException {
     PathStatus seen = node.stat(file);
     if (seen == null || !seen.isFile()) {
       return;

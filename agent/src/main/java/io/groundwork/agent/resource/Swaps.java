@@ -26,7 +26,7 @@ final class Swaps {
     }
     String text = new String(node.read(PATH, MOST), StandardCharsets.UTF_8);
     for (String line : text.lines().skip(1).toList()) {
-      String[] words = line.strip().split("\\s+");
+      String[] words = line.strip().split("\\s+", -1);
       if (!words[0].isEmpty()) {
         swaps.add(new Swap(unescaped(words[0]), words[words.length - 1]));
       }

@@ -59,26 +59,26 @@ final class RequestHandler {
   }
 
   private Reply answer(Request request, ReplySink replies) throws IOException {
-    if (request instanceof Request.Observe) {
-      return observe(((Request.Observe) request).resources(), replies);
+    if (request instanceof Request.Observe observe) {
+      return observe(observe.resources(), replies);
     }
-    if (request instanceof Request.Apply) {
-      return apply(((Request.Apply) request).resources(), replies);
+    if (request instanceof Request.Apply apply) {
+      return apply(apply.resources(), replies);
     }
-    if (request instanceof Request.ListLeftovers) {
-      return left(((Request.ListLeftovers) request).resources());
+    if (request instanceof Request.ListLeftovers listLeftovers) {
+      return left(listLeftovers.resources());
     }
-    if (request instanceof Request.Query) {
-      return new Reply.Answered(queryHandler.answer(((Request.Query) request).query()));
+    if (request instanceof Request.Query query) {
+      return new Reply.Answered(queryHandler.answer(query.query()));
     }
-    if (request instanceof Request.CollectFacts) {
-      return new Reply.CollectedFacts(machine.facts(((Request.CollectFacts) request).paths()));
+    if (request instanceof Request.CollectFacts collectFacts) {
+      return new Reply.CollectedFacts(machine.facts(collectFacts.paths()));
     }
-    if (request instanceof Request.Lock) {
-      return new Reply.Locked(lock.acquire(((Request.Lock) request).who()));
+    if (request instanceof Request.Lock asked) {
+      return new Reply.Locked(lock.acquire(asked.who()));
     }
-    if (request instanceof Request.Diagnose) {
-      return new Reply.Diagnosed(machine.diagnose(((Request.Diagnose) request).diagnosisRequest()));
+    if (request instanceof Request.Diagnose diagnose) {
+      return new Reply.Diagnosed(machine.diagnose(diagnose.diagnosisRequest()));
     }
     if (request instanceof Request.ReadHistory) {
       List<String> unreadable = new ArrayList<>();
@@ -89,9 +89,8 @@ final class RequestHandler {
 
   /** Executes the requests that only preflight checks use. */
   private Reply check(Request request) throws IOException {
-    if (request instanceof Request.CollectCondition) {
-      return new Reply.CollectedCondition(
-          machine.conditions(((Request.CollectCondition) request).conditionRequest()));
+    if (request instanceof Request.CollectCondition collectCondition) {
+      return new Reply.CollectedCondition(machine.conditions(collectCondition.conditionRequest()));
     }
     if (request instanceof Request.ReadClock) {
       return new Reply.ClockTime(System.currentTimeMillis());
@@ -99,16 +98,14 @@ final class RequestHandler {
     if (request instanceof Request.MeasureSpeed) {
       return new Reply.Done();
     }
-    if (request instanceof Request.OpenListeners) {
-      Request.OpenListeners asked = (Request.OpenListeners) request;
+    if (request instanceof Request.OpenListeners asked) {
       return new Reply.EndpointResults(temporaryListeners.open(asked.endpoints(), asked.millis()));
     }
     if (request instanceof Request.CloseListeners) {
       temporaryListeners.close();
       return new Reply.Done();
     }
-    if (request instanceof Request.TestConnections) {
-      Request.TestConnections asked = (Request.TestConnections) request;
+    if (request instanceof Request.TestConnections asked) {
       return new Reply.EndpointResults(
           OutgoingConnections.probe(asked.endpoints(), asked.timeoutMillis()));
     }

@@ -92,14 +92,14 @@ public final class Server {
       writer.send(frame.id(), new Reply.Alive());
     } else if (request instanceof Request.TransferComplete) {
       incomingArchives.completeTransfer(frame.id());
-    } else if (request instanceof Request.TransferFailed) {
-      incomingArchives.failTransfer(frame.id(), ((Request.TransferFailed) request).why());
+    } else if (request instanceof Request.TransferFailed transferFailed) {
+      incomingArchives.failTransfer(frame.id(), transferFailed.why());
     } else if (request instanceof Request.StopApplying) {
       requestHandler.finish();
-    } else if (request instanceof Request.BeginRun) {
-      runHistory.begin(((Request.BeginRun) request).run());
-    } else if (request instanceof Request.EndRun) {
-      runHistory.setResult(((Request.EndRun) request).result());
+    } else if (request instanceof Request.BeginRun beginRun) {
+      runHistory.begin(beginRun.run());
+    } else if (request instanceof Request.EndRun endRun) {
+      runHistory.setResult(endRun.result());
     } else if (request instanceof Request.StartProbe) {
       readExecutor.execute(queryHandler::startProbe);
     } else {
@@ -168,8 +168,8 @@ public final class Server {
 
     @Override
     public void reply(Reply reply) throws IOException {
-      if (reply instanceof Reply.Answered) {
-        answered((Reply.Answered) reply);
+      if (reply instanceof Reply.Answered answered) {
+        answered(answered);
       } else {
         writer.send(id, reply);
       }

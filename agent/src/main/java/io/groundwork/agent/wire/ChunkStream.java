@@ -115,6 +115,7 @@ public final class ChunkStream extends InputStream {
     }
   }
 
+  @SuppressWarnings("WaitNotInLoop") // Its callers loop.
   private void await() throws IOException {
     try {
       wait();

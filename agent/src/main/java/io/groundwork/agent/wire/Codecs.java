@@ -29,8 +29,7 @@ final class Codecs {
     if (type instanceof Class<?>) {
       return of((Class<?>) type);
     }
-    if (type instanceof ParameterizedType) {
-      ParameterizedType generic = (ParameterizedType) type;
+    if (type instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();
       if (generic.getRawType() == List.class) {
         return new ListCodec(of(arguments[0]));

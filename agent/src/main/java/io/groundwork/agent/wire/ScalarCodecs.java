@@ -116,6 +116,7 @@ final class ScalarCodecs {
     }
 
     @Override
+    @SuppressWarnings("EnumOrdinal") // Both ends of the wire run the same build.
     public void write(ByteWriter byteWriter, @Nullable Object value) throws IOException {
       byteWriter.number(value == null ? 0 : ((Enum<?>) value).ordinal() + 1L);
     }

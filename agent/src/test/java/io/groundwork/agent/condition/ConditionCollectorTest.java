@@ -29,8 +29,13 @@ class ConditionCollectorTest {
       case "nft" ->
           new CommandResult(
               0,
-              "table inet mine {\n\tchain input {\n"
-                  + "\t\ttype filter hook input priority filter; policy drop;\n\t}\n}\n");
+              """
+              table inet mine {
+              \tchain input {
+              \t\ttype filter hook input priority filter; policy drop;
+              \t}
+              }
+              """);
       case "ldconfig" ->
           new CommandResult(
               0,

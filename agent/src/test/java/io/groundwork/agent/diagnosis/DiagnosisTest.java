@@ -66,8 +66,13 @@ class DiagnosisTest {
     String own = "2026-12-17T09:12:40+0000 node2 kafka[812]: ERROR of last week\n";
     journal = own + "2026-12-17T09:12:44+0000 node2 systemd[1]: Stopped kafka.service - Kafka.\n";
     unitProperties =
-        "LoadState=loaded\nActiveState=inactive\nSubState=dead\nResult=success\n"
-            + "InactiveEnterTimestamp=Thu 2026-12-17 09:12:44 UTC\n";
+        """
+        LoadState=loaded
+        ActiveState=inactive
+        SubState=dead
+        Result=success
+        InactiveEnterTimestamp=Thu 2026-12-17 09:12:44 UTC
+        """;
     assertThat(diagnose(KAFKA).logText())
         .isEqualTo("kafka.service was stopped at Thu 2026-12-17 09:12:44 UTC and did not fail\n");
     journal = own + "2026-12-17T09:12:44+0000 node2 systemd[1]: kafka.service: Succeeded.\n";

@@ -36,17 +36,30 @@ class FactsCollectorTest {
     put(
         root,
         "/proc/net/fib_trie",
-        "Main:\n  +-- 0.0.0.0/0 3 0 5\n     |-- 0.0.0.0\n        /0 universe UNICAST\n"
-            + "     |-- 10.77.0.0\n        /24 link UNICAST\n"
-            + "     |-- 10.77.0.11\n        /32 host LOCAL\n"
-            + "     |-- 127.0.0.1\n        /32 host LOCAL\n"
-            + "     |-- 10.77.0.255\n        /32 link BROADCAST\n"
-            + "Local:\n     |-- 10.77.0.11\n        /32 host LOCAL\n");
+        """
+        Main:
+          +-- 0.0.0.0/0 3 0 5
+             |-- 0.0.0.0
+                /0 universe UNICAST
+             |-- 10.77.0.0
+                /24 link UNICAST
+             |-- 10.77.0.11
+                /32 host LOCAL
+             |-- 127.0.0.1
+                /32 host LOCAL
+             |-- 10.77.0.255
+                /32 link BROADCAST
+        Local:
+             |-- 10.77.0.11
+                /32 host LOCAL
+        """);
     put(
         root,
         "/proc/net/if_inet6",
-        "fd000000000000000000000000000002 02 40 00 80     eth0\n"
-            + "00000000000000000000000000000001 01 80 10 80       lo\n");
+        """
+        fd000000000000000000000000000002 02 40 00 80     eth0
+        00000000000000000000000000000001 01 80 10 80       lo
+        """);
     put(
         root,
         "/proc/net/tcp",
@@ -68,9 +81,11 @@ class FactsCollectorTest {
     put(
         root,
         "/proc/self/mountinfo",
-        "22 1 254:0 / / rw,relatime shared:1 - ext4 /dev/vda rw\n"
-            + "23 22 0:21 / /proc rw - proc proc rw\n"
-            + "24 22 0:22 / /mnt/big\\040disk ro,noexec - nfs4 server:/x rw,vers=4.2\n");
+        """
+        22 1 254:0 / / rw,relatime shared:1 - ext4 /dev/vda rw
+        23 22 0:21 / /proc rw - proc proc rw
+        24 22 0:22 / /mnt/big\\040disk ro,noexec - nfs4 server:/x rw,vers=4.2
+        """);
     Files.createDirectories(root.resolve("run/systemd/system"));
     put(root, "/usr/lib/systemd/libsystemd-shared-252.so", "");
   }
@@ -138,8 +153,10 @@ class FactsCollectorTest {
     put(
         root,
         "/proc/812/cgroup",
-        "4:memory:/system.slice/other.service\n"
-            + "1:name=systemd:/machine.slice/x/system.slice/kafka.service\n");
+        """
+        4:memory:/system.slice/other.service
+        1:name=systemd:/machine.slice/x/system.slice/kafka.service
+        """);
     assertThat(collect(List.of()).listeners().get(1).unit()).isEqualTo("kafka.service");
   }
 

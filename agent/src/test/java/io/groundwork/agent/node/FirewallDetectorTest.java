@@ -59,8 +59,18 @@ class FirewallDetectorTest {
         "firewall-cmd --list-all-zones",
         new CommandResult(
             0,
-            "public\n  target: default\n  rich rules: \n\trule a\n\n"
-                + "work (active)\n  target: default\n\ndrop\n  target: DROP\n"));
+            """
+            public
+              target: default
+              rich rules:\s
+            \trule a
+
+            work (active)
+              target: default
+
+            drop
+              target: DROP
+            """));
     outputs.put(
         "firewall-cmd --permanent --list-all-zones",
         new CommandResult(0, "public\n  rich rules: \n\trule b\n"));

@@ -67,10 +67,21 @@ class LiveViewTest {
   @Test
   void severalUnitsAreReadWithOneProcess() throws IOException {
     output =
-        "LoadState=loaded\nActiveState=active\nSubState=running\nMainPID=12\n"
-            + "UnitFileState=enabled\nNeedDaemonReload=no\n\n"
-            + "LoadState=not-found\nActiveState=inactive\nSubState=dead\nMainPID=0\n"
-            + "UnitFileState=\nNeedDaemonReload=no\n";
+        """
+        LoadState=loaded
+        ActiveState=active
+        SubState=running
+        MainPID=12
+        UnitFileState=enabled
+        NeedDaemonReload=no
+
+        LoadState=not-found
+        ActiveState=inactive
+        SubState=dead
+        MainPID=0
+        UnitFileState=
+        NeedDaemonReload=no
+        """;
     view.preloadUnits(List.of("a.service", "b.service"));
     assertThat(view.unit("b.service"))
         .isEqualTo(new UnitState("not-found", "inactive", "dead", 0, "", false));

@@ -133,8 +133,8 @@ final class TempMachine implements CommandRunner {
     if (query instanceof TopicQuery || query instanceof QuotaQuery) {
       return topics.answer(query);
     }
-    if (query instanceof KubernetesQuery) {
-      return kubernetes.answer((KubernetesQuery) query);
+    if (query instanceof KubernetesQuery kubernetesQuery) {
+      return kubernetes.answer(kubernetesQuery);
     }
     if (query instanceof KafkaQuery.ClusterSettings && settingsTimeouts > 0) {
       settingsTimeouts--;

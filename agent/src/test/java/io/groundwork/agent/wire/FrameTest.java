@@ -34,6 +34,7 @@ class FrameTest {
   }
 
   sealed interface TestMessage {
+    @SuppressWarnings("ArrayRecordComponent") // The codec for arrays is under test.
     record Scalars(byte[] bytes, Colour colour, boolean flag, long number, @Nullable String maybe)
         implements TestMessage {}
 
@@ -214,7 +215,7 @@ class FrameTest {
     for (int length : new int[] {Integer.MAX_VALUE, -1, 0, SizeLimits.CONTROL + 1}) {
       byte[] header = new byte[FrameWriter.HEADER];
       for (int i = 0; i < 4; i++) {
-        header[i] = (byte) (length >>> 24 - 8 * i);
+        header[i] = (byte) (length >>> (24 - 8 * i));
       }
       assertThatThrownBy(() -> read(Request.class, header)).isInstanceOf(ProtocolException.class);
     }

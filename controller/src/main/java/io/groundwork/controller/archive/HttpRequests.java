@@ -161,7 +161,7 @@ final class HttpRequests {
    */
   static int status(HttpURLConnection http) throws IOException {
     int status = http.getResponseCode();
-    if (status >= 200 && status < 300 || status == 416) {
+    if ((status >= 200 && status < 300) || status == 416) {
       return status;
     }
     String said = "the server responded with " + status + " " + http.getResponseMessage();

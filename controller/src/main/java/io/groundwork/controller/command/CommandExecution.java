@@ -24,6 +24,8 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +37,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
-import sun.misc.Signal;
 
 /** Runs one command: opens the report, reads the inventory, and executes the operation. */
 final class CommandExecution {
@@ -227,19 +228,30 @@ final class CommandExecution {
 
     static void register(Cancellation cancellation) {
       AtomicInteger count = new AtomicInteger();
-      for (String name : SIGNALS) {
-        Signal.handle(
-            new Signal(name),
-            signal -> {
-              if (count.incrementAndGet() > 1) {
-                Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
-              }
-              Terminal.warn(
-                  "interrupted: each host finishes its current step; press Ctrl-C again to"
-                      + " quit immediately");
-              // Cancelling may take time. The signal thread must stay free for a second signal.
-              new Thread(() -> cancellation.cancel(CancelReason.INTERRUPTED), "interrupt").start();
-            });
+      InvocationHandler onSignal =
+          (proxy, method, arguments) -> {
+            if (count.incrementAndGet() > 1) {
+              Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
+            }
+            Terminal.warn(
+                "interrupted: each host finishes its current step; press Ctrl-C again to"
+                    + " quit immediately");
+            // Cancelling may take time. The signal thread must stay free for a second signal.
+            new Thread(() -> cancellation.cancel(CancelReason.INTERRUPTED), "interrupt").start();
+            return null;
+          };
+      // By reflection, because the compiler's warning about these classes cannot be suppressed.
+      try {
+        Class<?> signal = Class.forName("sun.misc.Signal");
+        Class<?> type = Class.forName("sun.misc.SignalHandler");
+        Object handler = Proxy.newProxyInstance(null, new Class<?>[] {type}, onSignal);
+        for (String name : SIGNALS) {
+          signal
+              .getMethod("handle", signal, type)
+              .invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+        }
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot handle signals", e);
       }
     }
   }

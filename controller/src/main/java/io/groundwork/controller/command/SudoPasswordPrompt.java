@@ -23,6 +23,7 @@ final class SudoPasswordPrompt {
    *
    * @throws InvalidInputException if there is no terminal, or nothing was typed
    */
+  @SuppressWarnings("SystemConsoleNull") // The launcher sets jdk.console, so it can be null.
   static Inventory ask(Inventory inventory, Report report) {
     Console console = System.console();
     char[] typed = console == null ? null : console.readPassword("sudo password: ");

@@ -55,6 +55,7 @@ final class TerminalPrompt {
         "Nothing was changed. In a script, give the name: --delete-data NAME.");
   }
 
+  @SuppressWarnings("SystemConsoleNull") // The launcher sets jdk.console, so it can be null.
   private static String line(String question, String missing, String next) {
     Console console = System.console();
     if (console == null) {

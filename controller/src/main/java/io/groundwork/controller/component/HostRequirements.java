@@ -52,8 +52,8 @@ public final class HostRequirements {
   /**
    * Adds paths whose state is needed for planning, such as ids on disk. {@code *} as a path element
    * matches every name there. {@code PATH#WORD} reads only the lines of a file that begin with the
-   * word, because the others may hold secrets; {@code DIRECTORY/&#42;#WORD} does so for every file
-   * in a directory.
+   * word, because the others may hold secrets; <code>DIRECTORY/&#42;#WORD</code> does so for every
+   * file in a directory.
    */
   public HostRequirements evidence(Collection<String> paths) {
     evidencePaths.addAll(paths);

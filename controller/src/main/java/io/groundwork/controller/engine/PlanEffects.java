@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Describes the effects of a plan: the bytes to upload, and which services start or restart, in
  * which order.
  */
+@SuppressWarnings("ReferenceEquality") // Comparing phases by content is slow.
 public final class PlanEffects {
   private static final double MIB = 1024.0 * 1024.0;
   private final ClusterPlan plan;

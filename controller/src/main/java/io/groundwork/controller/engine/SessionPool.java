@@ -106,7 +106,6 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
         session.stopGracefully();
       } catch (SessionException e) {
         // A lost host has stopped anyway; its schedule reports the loss.
-        continue;
       }
     }
   }
@@ -211,7 +210,6 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
       } catch (SessionException e) {
         // The agent on a lost host has recorded the lost connection; the host's schedule reports
         // the loss.
-        continue;
       }
     }
   }

@@ -37,6 +37,7 @@ public final class Terminal {
    * Returns whether the session is interactive: stdin and stdout are a terminal that supports
    * control sequences.
    */
+  @SuppressWarnings("SystemConsoleNull") // The launcher sets jdk.console, so it can be null.
   public static boolean isLive() {
     return System.console() != null && !"dumb".equals(System.getenv("TERM"));
   }

@@ -25,6 +25,7 @@ final class CacheLock {
   }
 
   /** Does the work while it holds the lock with this name in the directory. */
+  @SuppressWarnings("try") // The resource only has to be open.
   static <T> T holding(Path directory, String name, Work<T> work) throws IOException {
     Path file = Files.createDirectories(directory).resolve(name);
     ReentrantLock threads = THREADS.computeIfAbsent(file, any -> new ReentrantLock());

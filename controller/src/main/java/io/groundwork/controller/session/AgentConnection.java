@@ -119,8 +119,8 @@ final class AgentConnection implements AutoCloseable {
       throw new SessionException(
           host, "stopped", "this run was interrupted", "Run the command again.");
     }
-    if (reply instanceof Reply.Failed) {
-      String why = ((Reply.Failed) reply).why();
+    if (reply instanceof Reply.Failed failed) {
+      String why = failed.why();
       throw new SessionException(
           host, "the agent failed", why, "Fix the cause, then run the command again.");
     }
@@ -156,10 +156,10 @@ final class AgentConnection implements AutoCloseable {
       throw new ProtocolException("unexpected file transfer from the agent");
     }
     Reply reply = ((Frame.Control<Reply>) frame).message();
-    if (reply instanceof Reply.Fetch) {
-      archiveUploads.start(frame.id(), ((Reply.Fetch) reply).digest());
-    } else if (reply instanceof Reply.Credit) {
-      archiveUploads.credit(frame.id(), ((Reply.Credit) reply).bytes());
+    if (reply instanceof Reply.Fetch fetch) {
+      archiveUploads.start(frame.id(), fetch.digest());
+    } else if (reply instanceof Reply.Credit credit) {
+      archiveUploads.credit(frame.id(), credit.bytes());
     } else if (reply instanceof Reply.CancelTransfer) {
       archiveUploads.stop(frame.id());
     } else if (reply instanceof Reply.Ended) {

@@ -88,14 +88,13 @@ public final class AgentSession implements Session {
   }
 
   private static Reply.Hello requireOurs(String host, @Nullable Reply first, String digest) {
-    if (!(first instanceof Reply.Hello)) {
+    if (!(first instanceof Reply.Hello hello)) {
       String why =
           first == null
               ? "no reply within " + HELLO_MILLIS / 1000 + " s"
               : "unexpected first message";
       throw new SessionException(host, "the agent does not respond", why, "Run the command again.");
     }
-    Reply.Hello hello = (Reply.Hello) first;
     if (hello.protocol() != Preamble.PROTOCOL || !hello.digest().equals(digest)) {
       throw new SessionException(
           host,

@@ -61,6 +61,7 @@ final class Heartbeat {
     }
   }
 
+  @SuppressWarnings("WaitNotInLoop") // An early end only sends a heartbeat early.
   private synchronized boolean stoppedWithin(long millis) throws InterruptedException {
     if (!stopped) {
       wait(millis);

@@ -97,6 +97,7 @@ final class BastionTunnel extends DirectConnection implements SshLink {
     return rwin.getSize();
   }
 
+  @SuppressWarnings("try") // The resource only has to be open.
   private void send(SSHPacket packet) throws IOException {
     turn.lock();
     try (ConnectionDeadline ignored = new ConnectionDeadline(STALL, cutBastion)) {

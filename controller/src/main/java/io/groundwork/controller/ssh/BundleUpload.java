@@ -35,6 +35,7 @@ final class BundleUpload {
    *
    * @throws SessionException if that fails; nothing is left behind
    */
+  @SuppressWarnings("try") // The resource only has to be open.
   void upload(Bundle bundle, String home) throws IOException {
     var script = BootstrapScripts.deliver(bundle, home, rootAccess.terminal());
     try (ConnectionDeadline ignored = new ConnectionDeadline(LIMIT, connection::forceClose);

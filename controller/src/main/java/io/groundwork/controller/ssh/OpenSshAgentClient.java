@@ -65,6 +65,7 @@ final class OpenSshAgentClient {
     return readBytes(ask(request.toByteArray(), SIGN_RESPONSE));
   }
 
+  @SuppressWarnings("try") // The resource only has to be open.
   private DataInputStream ask(byte[] request, int expected) throws IOException {
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         ConnectionDeadline ignored =

@@ -144,6 +144,7 @@ final class SshConnection implements AutoCloseable {
   }
 
   @Override
+  @SuppressWarnings("try") // The resource only has to be open.
   public void close() {
     stopWriting();
     try (ConnectionDeadline ignored = new ConnectionDeadline(GOODBYE, this::forceClose)) {

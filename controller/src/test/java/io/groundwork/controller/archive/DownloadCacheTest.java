@@ -67,6 +67,7 @@ class DownloadCacheTest {
     return URI.create("http://localhost:" + server.getAddress().getPort() + "/kafka.tgz");
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // One thread serves all requests.
   private void answer(HttpExchange exchange) throws IOException {
     String range = exchange.getRequestHeaders().getFirst("Range");
     boolean same = etag.equals(exchange.getRequestHeaders().getFirst("If-Range"));

@@ -207,8 +207,10 @@ class InstallFailureTest extends InstallScenario {
     return new Symptoms(
         false,
         unit + " failed, ended with exit code 1",
-        "ERROR Unexpected exception, exiting abnormally\n"
-            + "java.lang.RuntimeException: My id 9 not in the peer list\n",
+        """
+        ERROR Unexpected exception, exiting abnormally
+        java.lang.RuntimeException: My id 9 not in the peer list
+        """,
         List.of(
             new Symptoms.Section("unit", unit),
             new Symptoms.Section(DiagnosisRequest.FILE + "/etc/keeper", "a=1")));

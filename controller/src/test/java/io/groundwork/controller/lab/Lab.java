@@ -279,7 +279,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns the fingerprint of the host's SSH key, as read on the host's console. */
   String sshFingerprint(String node) {
-    return asRoot(node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ")[1];
+    return asRoot(node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ", -1)[1];
   }
 
   @Override

@@ -59,7 +59,7 @@ final class LabExtension
   @Override
   public void beforeEach(ExtensionContext context) {
     OnLab annotation = annotation(context);
-    if (annotation.eachTest() || !annotation.own() && sharedLab(context).isDirty()) {
+    if (annotation.eachTest() || (!annotation.own() && sharedLab(context).isDirty())) {
       sharedLab(context).restore(annotation.value());
     }
   }

@@ -198,7 +198,7 @@ class RebuildIT {
           .await(Duration.ofSeconds(10))
           .expectExit(0)
           .text()
-          .split(" ")[1];
+          .split(" ", -1)[1];
     } finally {
       Files.delete(file);
     }

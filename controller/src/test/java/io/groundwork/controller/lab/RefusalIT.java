@@ -90,7 +90,8 @@ class RefusalIT {
   void aChangedHostKeyIsRefused(@TempDir Path directory) throws IOException {
     Path known = directory.resolve("known_hosts");
     List<String> lines = Files.readAllLines(lab.directory().resolve("known_hosts"));
-    String swapped = lines.get(0).split(" ")[0] + lines.get(1).substring(lines.get(1).indexOf(' '));
+    String swapped =
+        lines.get(0).split(" ", -1)[0] + lines.get(1).substring(lines.get(1).indexOf(' '));
     Files.write(known, List.of(swapped, lines.get(1), lines.get(2)));
     HostsYaml inventory = lab.inventory().set("/ssh/known_hosts", known.toString());
     CommandOutput refused = assertRefused(inventory, 4);

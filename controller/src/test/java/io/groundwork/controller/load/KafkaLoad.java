@@ -130,6 +130,7 @@ public final class KafkaLoad implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback records the outcome.
   private void send() {
     long start = System.nanoTime();
     long end = start + settings.maxDuration().toNanos();

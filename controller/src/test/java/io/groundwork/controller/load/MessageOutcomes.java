@@ -93,6 +93,7 @@ final class MessageOutcomes {
   }
 
   /** Waits for the next change, for at most 100 ms. */
+  @SuppressWarnings("WaitNotInLoop") // Its callers loop.
   synchronized void await() throws InterruptedException {
     wait(100);
   }

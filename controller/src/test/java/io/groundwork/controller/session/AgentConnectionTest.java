@@ -46,6 +46,7 @@ class AgentConnectionTest {
     return new AgentConnection("node1", channel, digest -> InputStream.nullInputStream(), 300);
   }
 
+  @SuppressWarnings("InputStreamSlowMultibyteRead") // It never has a byte.
   private static InputStream silent(CountDownLatch closed) {
     return new InputStream() {
       @Override

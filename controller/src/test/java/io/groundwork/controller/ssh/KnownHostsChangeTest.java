@@ -23,8 +23,14 @@ class KnownHostsChangeTest {
   void allLinesOfTheHostAreReplacedAtTheFirstOne() {
     assertThat(
             replaced(
-                "# mine\n10.7.0.2 ssh-rsa Qg==\n10.7.0.1 ssh-rsa Qg==\n"
-                    + "\n10.7.0.1 ssh-ed25519 Qw== comment\n10.7.0.10 ssh-rsa Qg==\n"))
+                """
+                # mine
+                10.7.0.2 ssh-rsa Qg==
+                10.7.0.1 ssh-rsa Qg==
+
+                10.7.0.1 ssh-ed25519 Qw== comment
+                10.7.0.10 ssh-rsa Qg==
+                """))
         .isEqualTo("# mine\n10.7.0.2 ssh-rsa Qg==\n" + LINE + "\n10.7.0.10 ssh-rsa Qg==\n");
   }
 
@@ -39,8 +45,11 @@ class KnownHostsChangeTest {
   @Test
   void revokedKeysAuthoritiesAndCommentsAreKept() {
     String text =
-        "@revoked 10.7.0.1 ssh-rsa Qg==\n@cert-authority 10.7.0.1 ssh-rsa Qg==\n"
-            + "#10.7.0.1 ssh-rsa Qg==\n";
+        """
+        @revoked 10.7.0.1 ssh-rsa Qg==
+        @cert-authority 10.7.0.1 ssh-rsa Qg==
+        #10.7.0.1 ssh-rsa Qg==
+        """;
     assertThat(replaced(text)).isEqualTo(text + LINE);
   }
 
@@ -60,7 +69,7 @@ class KnownHostsChangeTest {
     assertThat(after).startsWith(text).doesNotContain(ADDRESS);
     List<String> lines = after.lines().toList();
     assertThat(lines).hasSize(2);
-    assertThat(HostPattern.matches(lines.get(1).split(" ")[0], ADDRESS)).isTrue();
+    assertThat(HostPattern.matches(lines.get(1).split(" ", -1)[0], ADDRESS)).isTrue();
     assertThat(lines.get(1)).endsWith(" ssh-ed25519 TkVX");
   }
 

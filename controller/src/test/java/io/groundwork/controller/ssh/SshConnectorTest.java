@@ -73,7 +73,7 @@ class SshConnectorTest extends SshConnectorScenario {
 
     Path known = directory.resolve("known_hosts");
     String foreign = HostKey.of(LoopbackSshd.newKey("EC").getPublic()).blob();
-    String[] words = Files.readString(known).strip().split(" ");
+    String[] words = Files.readString(known).strip().split(" ", -1);
     Files.writeString(known, words[0] + " " + words[1] + " " + foreign + "\n");
     assertThat(refusal(host("key: " + key)).what()).isEqualTo("host key changed");
   }

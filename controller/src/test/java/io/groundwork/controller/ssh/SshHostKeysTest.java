@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
-import io.groundwork.controller.session.HostKeys.Key;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.ssh.KnownHosts.HostKey;
 import io.groundwork.inventory.Host;
@@ -119,8 +119,8 @@ class SshHostKeysTest {
   }
 
   /** Converts the public key of a pair to the type of the HostKeys interface. */
-  private static Key key(KeyPair pair) {
+  private static HostKeys.Key key(KeyPair pair) {
     HostKey key = HostKey.of(pair.getPublic());
-    return new Key(key.type(), key.blob(), key.digest());
+    return new HostKeys.Key(key.type(), key.blob(), key.digest());
   }
 }

@@ -98,6 +98,7 @@ public final class InventoryLoader {
     return withPlainHosts(tops.stream().map(interpolation::fill).toList());
   }
 
+  @SuppressWarnings("ReferenceEquality") // The first file is not merged with itself.
   private YamlMap withPlainHosts(List<YamlMap> tops) {
     YamlMap all = tops.get(0);
     SettingsUnion union = new SettingsUnion("set it in one of the files", problems);
@@ -192,7 +193,7 @@ public final class InventoryLoader {
     }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
+      boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
       if (!letter && (i == 0 || "-_.".indexOf(c) < 0)) {
         return false;
       }

@@ -59,7 +59,7 @@ public final class AddressSyntax {
     }
     for (int i = from; i < to; i++) {
       char c = text.charAt(i);
-      boolean plain = c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
+      boolean plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
       boolean inner = c == '-' && i > from && i < to - 1;
       if (!plain && !inner) {
         return false;
@@ -95,7 +95,7 @@ public final class AddressSyntax {
   private static byte @Nullable [] v6(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (c != ':' && c != '.' && Character.digit(c, 16) < 0 || c > 'f') {
+      if ((c != ':' && c != '.' && Character.digit(c, 16) < 0) || c > 'f') {
         return null;
       }
     }

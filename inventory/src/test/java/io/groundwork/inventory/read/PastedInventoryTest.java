@@ -92,8 +92,16 @@ class PastedInventoryTest {
         arguments("broker.id=1\nlog.dirs=/data\n", ERROR, "1:1", "a properties file"),
         arguments("- hosts: all\n  tasks: []\n", ERROR, "1:1", "a playbook of Ansible"),
         arguments(
-            "; ours\n[brokers]\nb1 ansible_host=10.0.0.1 ansible_password=x\nb[2:3].lan\n"
-                + "[all:children]\nbrokers\n[all:vars]\nansible_user = ops\n",
+            """
+            ; ours
+            [brokers]
+            b1 ansible_host=10.0.0.1 ansible_password=x
+            b[2:3].lan
+            [all:children]
+            brokers
+            [all:vars]
+            ansible_user = ops
+            """,
             ERROR,
             "1:1 this is an inventory of Ansible",
             "groundwork init ops@10.0.0.1 'ops@b[2:3].lan']"),

@@ -26,7 +26,7 @@ final class DirectoryListing {
       try {
         names.put(directory, String.join("\n", view.list(directory)));
       } catch (NoSuchFileException | NotDirectoryException e) {
-        continue; // left out of the answer
+        // left out of the answer
       } catch (IOException | DirectoryIteratorException e) {
         String why = ResourceErrors.describe(e);
         return new Answer.Failure(directory + " cannot be read: " + why, false);

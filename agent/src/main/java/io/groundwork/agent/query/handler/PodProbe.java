@@ -111,7 +111,7 @@ public final class PodProbe {
     out.writeShort(0);
     out.writeShort(0);
     out.writeShort(0);
-    for (String label : name.split("\\.")) {
+    for (String label : name.split("\\.", 0)) {
       out.writeByte(label.length());
       out.write(label.getBytes(StandardCharsets.US_ASCII));
     }

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,9 +29,9 @@ class EnsembleSocketTest {
             .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ((SSLServerSocket) server).setNeedClientAuth(true);
       CompletableFuture<Void> served = CompletableFuture.runAsync(() -> greet(server));
-      try (Socket plain = new Socket("127.0.0.1", server.getLocalPort());
+      try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort());
           SSLSocket socket = EnsembleSocket.encrypt(plain, name, server.getLocalPort(), IDENTITY)) {
-        return new String(socket.getInputStream().readAllBytes());
+        return new String(socket.getInputStream().readAllBytes(), UTF_8);
       } finally {
         served.exceptionally(error -> null).join();
       }
@@ -39,7 +40,7 @@ class EnsembleSocketTest {
 
   private static void greet(ServerSocket server) {
     try (Socket client = server.accept()) {
-      client.getOutputStream().write("hello".getBytes());
+      client.getOutputStream().write("hello".getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -42,10 +42,12 @@ class KubeadmCommandTest {
                 "exit 1"))
         .isEqualTo(
             new Answer.Text(
-                "kubeadm init phase preflight\n"
-                    + "[WARNING Swap]: running with swap on is not supported.\n"
-                    + "[ERROR NumCPU]: the number of available CPUs 1 is too small\n"
-                    + "[ERROR CRI]: not running: output: x , error: y\n"));
+                """
+                kubeadm init phase preflight
+                [WARNING Swap]: running with swap on is not supported.
+                [ERROR NumCPU]: the number of available CPUs 1 is too small
+                [ERROR CRI]: not running: output: x , error: y
+                """));
   }
 
   @Test

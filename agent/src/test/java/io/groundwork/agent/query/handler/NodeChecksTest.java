@@ -101,8 +101,10 @@ class NodeChecksTest {
     NodeChecks checks = new NodeChecks(root, (limit, argv) -> new CommandResult(0, ""));
     assertThat(KubeadmPreflightQuery.unmetRequirements(checks, query))
         .isEqualTo(
-            "[WARNING FileExisting-socat]: socat not found in system path\n"
-                + "[ERROR FileExisting-ip]: ip not found in system path\n"
-                + "[WARNING FileExisting-tc]: tc not found in system path\n");
+            """
+            [WARNING FileExisting-socat]: socat not found in system path
+            [ERROR FileExisting-ip]: ip not found in system path
+            [WARNING FileExisting-tc]: tc not found in system path
+            """);
   }
 }

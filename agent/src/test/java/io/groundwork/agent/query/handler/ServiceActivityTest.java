@@ -56,8 +56,15 @@ class ServiceActivityTest {
   @Test
   void bytesAndLogMessagesOfTheProcessAreReturned() throws IOException {
     writeCounters(
-        "rchar: 5000\nwchar: 300\nsyscr: 7\nsyscw: 3\nread_bytes: 4096\nwrite_bytes: 8192\n"
-            + "cancelled_write_bytes: 0\n");
+        """
+        rchar: 5000
+        wchar: 300
+        syscr: 7
+        syscw: 3
+        read_bytes: 4096
+        write_bytes: 8192
+        cancelled_write_bytes: 0
+        """);
     journal = "INFO Loading logs\nINFO Loaded one\n";
     assertThat(answer())
         .isEqualTo(

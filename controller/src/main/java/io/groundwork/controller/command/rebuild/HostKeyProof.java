@@ -3,8 +3,8 @@ package io.groundwork.controller.command.rebuild;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
-import io.groundwork.controller.session.HostKeys.Key;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +57,7 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
   }
 
   /** Returns the key to add to the known hosts, or empty if it is already there. */
-  Optional<Key> accepted(Comparison keys) {
+  Optional<HostKeys.Key> accepted(Comparison keys) {
     return keys.trusted() || fingerprint == null ? Optional.empty() : keys.presented(fingerprint);
   }
 
@@ -93,8 +93,8 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
     return "for f in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $f; done";
   }
 
-  private static String list(List<Key> keys) {
-    return keys.stream().map(Key::toString).collect(Collectors.joining(", "));
+  private static String list(List<HostKeys.Key> keys) {
+    return keys.stream().map(HostKeys.Key::toString).collect(Collectors.joining(", "));
   }
 
   private Event.Failed failed(String what, String why, String next) {

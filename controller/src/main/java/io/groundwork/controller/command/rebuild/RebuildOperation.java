@@ -20,7 +20,6 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
-import io.groundwork.controller.session.HostKeys.Key;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ public final class RebuildOperation implements Operation {
     ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
     review.identify(rest);
     PendingStages steps = new PendingStages(context.withInventory(others), rest);
-    Optional<Key> fresh = proof.accepted(compared);
+    Optional<HostKeys.Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
       steps.requireRebuildable(Facts.NONE);
       requireOthersHealthy(context, recoveries(context, all, rest, host));
@@ -189,7 +188,7 @@ public final class RebuildOperation implements Operation {
     }
   }
 
-  private void accept(RunContext context, Host host, Key key) {
+  private void accept(RunContext context, Host host, HostKeys.Key key) {
     String text =
         keys.accept(host, key)
             .map(old -> "; the previous known_hosts file was saved as " + old)

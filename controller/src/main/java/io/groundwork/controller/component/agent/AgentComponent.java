@@ -54,7 +54,7 @@ public final class AgentComponent implements Component {
           @Nullable RuntimeJdk runtimeJdk) {
 
     /** The tarball of a JDK. */
-    public record RuntimeJdk(
+    record RuntimeJdk(
         @Setting(doc = "Tarball of the JDK: a path, or a file: or https: URL.", required = true)
             String archive,
         @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Collects the firewall rules that a host's components need, one for each client address. */
@@ -23,8 +24,7 @@ final class FirewallRules {
     return List.copyOf(all);
   }
 
-  private static TreeSet<String> from(
-      PlanContext planContext, Host host, RequiredPort requiredPort) {
+  private static Set<String> from(PlanContext planContext, Host host, RequiredPort requiredPort) {
     TreeSet<String> from = new TreeSet<>(requiredPort.networks());
     for (String name : requiredPort.hosts()) {
       Host peer = planContext.inventory().hosts().get(name);

@@ -244,7 +244,8 @@ public final class HostsComponent implements Component {
     }
 
     private static String others(List<Host> hosts, Host self) {
-      return String.join(", ", hosts.stream().filter(h -> h != self).map(Host::name).toList());
+      return String.join(
+          ", ", hosts.stream().filter(h -> !h.name().equals(self.name())).map(Host::name).toList());
     }
   }
 }

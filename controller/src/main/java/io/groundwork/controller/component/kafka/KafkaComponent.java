@@ -72,6 +72,7 @@ import org.jspecify.annotations.Nullable;
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
 public final class KafkaComponent implements MemberComponent {
+  @SuppressWarnings("UnnecessaryLambda") // Its identity is the key of the cache.
   private static final Function<Inventory, String> QUERY_HOST =
       inventory -> Brokers.queryHost(inventory.with(Broker.NAME));
 

@@ -4,6 +4,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -24,8 +25,8 @@ final class DuplicateMachineIds {
   private DuplicateMachineIds() {}
 
   static void check(List<KubeNode> machines, Findings findings) {
-    Map<String, TreeSet<String>> uuids = new TreeMap<>();
-    Map<String, TreeSet<String>> addresses = new TreeMap<>();
+    Map<String, Set<String>> uuids = new TreeMap<>();
+    Map<String, Set<String>> addresses = new TreeMap<>();
     for (KubeNode kubeNode : machines) {
       if (kubeNode.facts().traits().container().isEmpty()) {
         add(uuids, content(kubeNode, UUID), kubeNode);
@@ -50,9 +51,9 @@ final class DuplicateMachineIds {
   }
 
   private static void report(
-      HostCheck check, KubeNode kubeNode, Map<String, TreeSet<String>> all, String what) {
+      HostCheck check, KubeNode kubeNode, Map<String, Set<String>> all, String what) {
     boolean unique = true;
-    for (Map.Entry<String, TreeSet<String>> each : all.entrySet()) {
+    for (Map.Entry<String, Set<String>> each : all.entrySet()) {
       if (each.getValue().contains(kubeNode.name()) && each.getValue().size() > 1) {
         unique = false;
         check.error(
@@ -66,7 +67,7 @@ final class DuplicateMachineIds {
     }
   }
 
-  private static void add(Map<String, TreeSet<String>> all, String key, KubeNode kubeNode) {
+  private static void add(Map<String, Set<String>> all, String key, KubeNode kubeNode) {
     if (!key.isEmpty()) {
       all.computeIfAbsent(key, k -> new TreeSet<>()).add(kubeNode.name());
     }

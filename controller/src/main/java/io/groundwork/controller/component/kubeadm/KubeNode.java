@@ -21,8 +21,10 @@ record KubeNode(
     Host host, KubeadmSettings settings, KubernetesMinorVersion minorVersion, Facts facts) {
   static final String NAME = "kubeadm";
 
+  @SuppressWarnings("UnnecessaryLambda") // Its identity is the key of the cache.
   private static final Function<Inventory, List<Host>> CONTROL_PLANES =
       inventory -> inventory.with(NAME).stream().filter(h -> settings(h).controlPlane()).toList();
+
   static final String MEMBER = "/etc/kubernetes/kubelet.conf";
   static final String PACKAGED_KUBEADM = "/usr/bin/kubeadm";
   static final String BRIDGE = "/proc/sys/net/bridge";

@@ -46,6 +46,7 @@ public record KubeadmSettings(
         @Nullable Cidr pods) {
 
   /** The container runtime. */
+  @SuppressWarnings("JavaLangClash") // Named like its setting.
   public enum Runtime {
     CONTAINERD,
     DOCKER

@@ -63,7 +63,7 @@ record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
 
   /** Checks whether the version is only for tests, because it has not been maintained for long. */
   boolean isObsolete() {
-    return this == OBSOLETE;
+    return equals(OBSOLETE);
   }
 
   /** Checks whether the kubelet refuses control groups of version 1. */

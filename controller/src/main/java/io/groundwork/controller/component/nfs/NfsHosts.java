@@ -86,7 +86,8 @@ public final class NfsHosts {
 
   private static Pattern glob(String client) {
     StringBuilder regex = new StringBuilder();
-    for (char c : client.toCharArray()) {
+    for (int i = 0; i < client.length(); i++) {
+      char c = client.charAt(i);
       regex.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(String.valueOf(c)));
     }
     return Pattern.compile(regex.toString(), Pattern.CASE_INSENSITIVE);
@@ -123,7 +124,7 @@ public final class NfsHosts {
       Traits traits = facts.traits();
       return traits.fileSystems().contains("nfs")
           || traits.fileSystems().contains("nfs4")
-          || traits.container().isEmpty() && traits.hasKernelModules();
+          || (traits.container().isEmpty() && traits.hasKernelModules());
     }
   }
 }

@@ -89,6 +89,7 @@ final class PlaybookValidation {
   }
 
   /** Reports a second entry for the same path, unit, user or setting of a host. */
+  @SuppressWarnings("ReferenceEquality") // Two entries may be written alike.
   private void checkDuplicates(Map<PlayEntry, List<Resource>> resources) {
     Map<String, PlayEntry> owners = new HashMap<>();
     resources.forEach(

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
  * How far a cluster has switched to encrypted connections. Members restart one at a time, so
  * members of two stages run together. That works only if one stage follows the other.
  */
+@SuppressWarnings("EnumOrdinal") // The stages are passed in their order.
 public enum EncryptionStage {
   /** There are only unencrypted connections. */
   OFF,

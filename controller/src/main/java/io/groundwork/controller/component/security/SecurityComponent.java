@@ -79,7 +79,7 @@ public final class SecurityComponent implements Component {
     for (EncryptedPort port : ports) {
       if (port.setting().equals(setting)) {
         return ports.stream()
-            .filter(other -> other != port && other.port() == port.port())
+            .filter(other -> !other.equals(port) && other.port() == port.port())
             .findFirst()
             .map(other -> new Violation("the same port as " + other.setting(), "another port"))
             .orElseGet(() -> PortConflict.check(inventory, host, NAME, port.port()));

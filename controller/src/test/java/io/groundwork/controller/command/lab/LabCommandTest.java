@@ -119,6 +119,7 @@ class LabCommandTest {
   }
 
   @Command(name = "groundwork")
+  @SuppressWarnings("UnusedVariable") // The options only have to exist.
   static final class RootCommand {
     @Option(names = "--limit", scope = ScopeType.INHERIT)
     private String limit = "";

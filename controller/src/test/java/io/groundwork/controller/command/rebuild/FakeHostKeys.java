@@ -2,7 +2,6 @@ package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
-import io.groundwork.controller.session.HostKeys.Key;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,12 +26,12 @@ public final class FakeHostKeys implements HostKeys {
   }
 
   @Override
-  public Optional<Path> accept(Host host, Key key) {
+  public Optional<Path> accept(Host host, HostKeys.Key key) {
     accepted.add(key.fingerprint());
     return Optional.of(Path.of("known_hosts.before"));
   }
 
-  private static Key key(String fingerprint) {
-    return new Key("ssh-ed25519", "AAAA", fingerprint);
+  private static HostKeys.Key key(String fingerprint) {
+    return new HostKeys.Key("ssh-ed25519", "AAAA", fingerprint);
   }
 }

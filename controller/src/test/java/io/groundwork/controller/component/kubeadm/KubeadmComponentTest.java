@@ -248,10 +248,12 @@ class KubeadmComponentTest {
   void theGateListsEachErrorByName() {
     assertThat(
             checkGate(
-                "kubeadm init phase preflight\n"
-                    + "[WARNING Swap]: running with swap on\n"
-                    + "[ERROR NumCPU]: the number of available CPUs 1 is less than 2\n"
-                    + "[ERROR FileExisting-conntrack]: conntrack not found in system path\n"))
+                """
+                kubeadm init phase preflight
+                [WARNING Swap]: running with swap on
+                [ERROR NumCPU]: the number of available CPUs 1 is less than 2
+                [ERROR FileExisting-conntrack]: conntrack not found in system path
+                """))
         .isEqualTo(
             new Verdict.Never(
                 "kubeadm init phase preflight: NumCPU: the number of available CPUs 1 is less"

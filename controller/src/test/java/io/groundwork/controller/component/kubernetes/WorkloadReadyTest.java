@@ -204,9 +204,11 @@ class WorkloadReadyTest {
     pod("", 0, "ContainerCreating", "", "", "");
     lists.put(
         "events",
-        "kafka-1\tWarning\t2026-12-19T10:00:05Z\tMountVolume failed: /data/kafka does not exist\n"
-            + "kafka-0\tWarning\t2026-12-19T10:00:09Z\tother\n"
-            + "kafka-1\tNormal\t2026-12-19T10:00:10Z\tscheduled");
+        """
+        kafka-1\tWarning\t2026-12-19T10:00:05Z\tMountVolume failed: /data/kafka does not exist
+        kafka-0\tWarning\t2026-12-19T10:00:09Z\tother
+        kafka-1\tNormal\t2026-12-19T10:00:10Z\tscheduled\
+        """);
     assertThat(check().why())
         .isEqualTo("1 of 2 pods ready; kafka-1: MountVolume failed: /data/kafka does not exist");
   }

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GivenCertificatesTest {
+  @SuppressWarnings("TimeInStaticInitializer") // All certificates refer to one moment.
   private static final Instant NOW = Instant.now();
+
   private static final List<String> ADDRESS = List.of("10.0.0.11");
 
   private final Host host = HostsYaml.host("{address: 10.0.0.11}");

@@ -67,7 +67,7 @@ class DeadMemberRemovalTest {
       })
   void aRemovalNeedsAServingMajorityThroughout(int members, String lists, String refusal) {
     inventory(members);
-    String[] each = lists.split("\\|");
+    String[] each = lists.split("\\|", 0);
     for (int id = 1; id < members; id++) {
       running(id, each[id == 1 ? each.length - 1 : 0]);
     }

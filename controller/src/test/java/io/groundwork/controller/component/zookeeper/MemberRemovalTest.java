@@ -25,9 +25,11 @@ class MemberRemovalTest {
     cluster.addNode(4);
     String cfg = "/etc/zookeeper/zoo.cfg#server.";
     String three =
-        "server.1=10.77.0.12:2888:3888\n"
-            + "server.2=10.77.0.13:2888:3888\n"
-            + "server.3=10.77.0.11:2888:3888";
+        """
+        server.1=10.77.0.12:2888:3888
+        server.2=10.77.0.13:2888:3888
+        server.3=10.77.0.11:2888:3888\
+        """;
     for (String host : List.of("node1", "node2", "node3")) {
       cluster.facts(host).file(cfg, three);
     }

@@ -180,7 +180,7 @@ final class RackSpread {
   /** Checks whether both topics are as evenly distributed after the exchange as before. */
   private boolean staysEven(String topic, String other, int from, int to) {
     return topic.equals(other)
-        || held(topic, to) < held(topic, from) && held(other, from) < held(other, to);
+        || (held(topic, to) < held(topic, from) && held(other, from) < held(other, to));
   }
 
   private int held(String topic, int broker) {
