@@ -8,18 +8,16 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.ServicePhases;
 import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.session.SessionException;
 import java.util.Map;
@@ -98,12 +96,7 @@ public final class RestartCommand extends HostCommand {
   }
 
   private static IntendedChange plan(RunContext context, PlanContext planContext) {
-    Planner planner = new Planner(context);
-    ClusterPlan whole = planner.plan(planContext);
-
-    PhaseList renewed =
-        ServicePhases.of(whole.phaseList(), (host, service) -> renewed(context, host, service));
-    return new IntendedChange.OfServices(planner.plan(renewed, planContext), whole);
+    return OfServices.of(context, planContext, (host, service) -> renewed(context, host, service));
   }
 
   /**

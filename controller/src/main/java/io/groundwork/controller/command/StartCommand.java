@@ -5,15 +5,14 @@ import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.ServicePhases;
 import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,7 +53,9 @@ public final class StartCommand extends HostCommand {
     IntendedChange change =
         preflight.observe(
             preflight.prepareWithAbsentMembers(Access.CHANGE),
-            hosts -> review.require(hosts, fit -> plan(context, fit)));
+            hosts ->
+                review.require(
+                    hosts, fit -> OfServices.of(context, fit, (host, service) -> service)));
     review.confirm(consentAtTerminal(yes));
     ClusterPlan plan = change.plan();
     PlanContext planContext = plan.planContext();
@@ -69,12 +70,5 @@ public final class StartCommand extends HostCommand {
     }
     new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, planContext);
-  }
-
-  private static IntendedChange plan(RunContext context, PlanContext hosts) {
-    Planner planner = new Planner(context);
-    ClusterPlan whole = planner.plan(hosts);
-    return new IntendedChange.OfServices(
-        planner.plan(ServicePhases.of(whole.phaseList()), hosts), whole);
   }
 }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -112,7 +111,7 @@ public final class StopCommand extends HostCommand {
   private static List<ComponentToStop> parts(RunContext context, ClusterPlan plan) {
     List<ComponentToStop> parts = new ArrayList<>();
     for (Phase phase : plan.phaseList().phases()) {
-      Set<String> running = running(plan, phase);
+      Set<String> running = ClusterServices.running(plan, phase);
       Set<String> going = new TreeSet<>(running);
       going.retainAll(
           context.scope().selectedComponents().contains(phase.component())
@@ -122,16 +121,6 @@ public final class StopCommand extends HostCommand {
     }
     Collections.reverse(parts);
     return parts;
-  }
-
-  private static Set<String> running(ClusterPlan plan, Phase phase) {
-    return plan.itemsByHost().values().stream()
-        .flatMap(List::stream)
-        .filter(
-            item ->
-                item.hostPhase().phase().component().equals(phase.component()) && item.hasDrift())
-        .map(item -> item.hostPhase().host())
-        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Refuses to stop a component that another running component of the same cluster needs. */

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Stops and starts the services of the clusters on some hosts, each with its gates: for stop and
@@ -39,7 +40,7 @@ public final class ClusterServices {
     this.planContext = planContext;
     this.install =
         new PhaseList(context.phases(planContext, planContext.facts().keySet(), components));
-    this.phases = ServicePhases.of(install).phases();
+    this.phases = install.services((host, service) -> service).phases();
     this.gateRunner = context.gateRunner(install);
   }
 
@@ -77,18 +78,26 @@ public final class ClusterServices {
     return observe(hosts, service -> new ServiceStopped(service.unit()));
   }
 
+  /** Returns the hosts on which the service of a phase runs, according to {@link #planStop}. */
+  public static Set<String> running(ClusterPlan stop, Phase phase) {
+    return stop.itemsByHost().values().stream()
+        .flatMap(List::stream)
+        .filter(item -> item.hostPhase().phase().component().equals(phase.component()))
+        .filter(ClusterPlan.Item::hasDrift)
+        .map(item -> item.hostPhase().host())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** Returns the components whose service does not run, for each of these hosts that has one. */
   public Map<String, List<String>> stopped(Collection<String> hosts) {
     Map<String, List<String>> stopped = new TreeMap<>();
-    planStop(hosts)
-        .itemsByHost()
-        .forEach(
-            (host, items) ->
-                items.stream()
-                    .filter(item -> !item.hasDrift())
-                    .map(item -> item.hostPhase().phase().component())
-                    .forEach(
-                        name -> stopped.computeIfAbsent(host, h -> new ArrayList<>()).add(name)));
+    ClusterPlan stop = planStop(hosts);
+    for (Phase phase : phases) {
+      Set<String> resting = members(phase, hosts);
+      resting.removeAll(running(stop, phase));
+      resting.forEach(
+          h -> stopped.computeIfAbsent(h, k -> new ArrayList<>()).add(phase.component()));
+    }
     return stopped;
   }
 
@@ -156,14 +165,9 @@ public final class ClusterServices {
 
   /** Returns the phases whose service runs on one of the hosts, in the order of stopping. */
   private List<Phase> running(Set<String> hosts) {
-    Map<String, List<String>> stopped = stopped(hosts);
-    List<Phase> running = new ArrayList<>();
-    for (Phase phase : phases) {
-      if (members(phase, hosts).stream()
-          .anyMatch(host -> !stopped.getOrDefault(host, List.of()).contains(phase.component()))) {
-        running.add(phase);
-      }
-    }
+    ClusterPlan stop = planStop(hosts);
+    List<Phase> running = new ArrayList<>(phases);
+    running.removeIf(phase -> running(stop, phase).isEmpty());
     Collections.reverse(running);
     return running;
   }

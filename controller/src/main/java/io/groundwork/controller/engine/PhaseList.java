@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The phases of a run, in order, limited to the selected hosts and components. */
@@ -51,6 +53,29 @@ public record PhaseList(List<Phase> phases) {
         planContext,
         changeableHosts,
         selectedComponents);
+  }
+
+  /**
+   * Returns the phases that start a clustered service, each after those that it needs.
+   *
+   * @param as returns the one resource that is left of a host's phase, given its service
+   */
+  public PhaseList services(BiFunction<String, Service, Resource> as) {
+    Map<String, Phase> byComponent = new LinkedHashMap<>();
+    for (Phase phase : phases) {
+      // A second phase of the same component starts the same services.
+      if (phase.rollingRestartPolicy() != null && !byComponent.containsKey(phase.component())) {
+        Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
+        work.replaceAll(
+            (host, resources) ->
+                resources.stream()
+                    .filter(Service.class::isInstance)
+                    .map(resource -> as.apply(host, (Service) resource))
+                    .toList());
+        byComponent.put(phase.component(), phase.with(work));
+      }
+    }
+    return new PhaseList(List.copyOf(byComponent.values()));
   }
 
   /** Returns the phases that a reset reverts on these hosts; see {@link #of}. */

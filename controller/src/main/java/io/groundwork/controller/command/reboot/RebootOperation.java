@@ -2,19 +2,17 @@ package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
-import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RestartGroup;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.ServicePhases;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
@@ -80,11 +78,10 @@ public final class RebootOperation implements Operation {
         context.hostOutcomes().markComplete(hosts.get(i).name());
       }
     }
-    Planner planner = new Planner(context);
-    ClusterPlan whole = planner.plan(planContext);
+    OfServices start = OfServices.of(context, planContext, (host, service) -> service);
     return new RebootRound(
-        planner.plan(ServicePhases.of(whole.phaseList()), planContext),
-        whole,
+        start.plan(),
+        start.inventoryPlan(),
         new RebootPreflight(context, services),
         hosts,
         waiting,

@@ -1,13 +1,18 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.PlanEffects;
+import io.groundwork.controller.engine.Planner;
+import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What a command is about to do. The command describes it; {@link ChangeReview} judges it. */
@@ -54,7 +59,15 @@ public interface IntendedChange {
   record Removal(PlanContext planContext, Set<String> hosts, Set<String> components) {}
 
   /** A change of services alone. */
-  record OfServices(ClusterPlan plan, ClusterPlan inventoryPlan) implements IntendedChange {}
+  record OfServices(ClusterPlan plan, ClusterPlan inventoryPlan) implements IntendedChange {
+    /** Plans a resource in place of each service; see {@code PhaseList.services}. */
+    public static OfServices of(
+        RunContext context, PlanContext hosts, BiFunction<String, Service, Resource> as) {
+      Planner planner = new Planner(context);
+      ClusterPlan whole = planner.plan(hosts);
+      return new OfServices(planner.plan(whole.phaseList().services(as), hosts), whole);
+    }
+  }
 
   /** A change through a cluster's own protocol, which touches no file and no service. */
   record InCluster(PlanContext planContext, boolean deletesData) implements IntendedChange {
