@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Takes a simulated broker over on a real file system, and hands it back. */
@@ -326,6 +327,27 @@ class TakeoverTest extends TakeoverFixture {
     machine.put(TakeoverRecord.path(UNIT), sample(1));
 
     assertThat(applyUntilKilled(List.of(HAND_BACK), 3)).isFalse();
+    apply(List.of(HAND_BACK));
+
+    assertHandedBack(original);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OTHER_UNIT,other-unit", "SCRIPTS,scripts"})
+  void aRecordOfTheSecondReleaseRestoresUnitsAndScripts(Layout layout, String sample)
+      throws IOException {
+    install(layout);
+    Map<String, String> original = files();
+    apply(turn());
+    if (layout == Layout.OTHER_UNIT) {
+      // Version 1.1.0 left this file as it was.
+      machine.node().chown("/etc/kafka/jaas.conf", 0, 0);
+      machine.node().chmod("/etc/kafka/jaas.conf", 0644);
+    }
+    machine.put(
+        TakeoverRecord.path(UNIT),
+        Files.readString(Path.of("src/test/resources/release-1.1.0/taken-over", sample)));
+
     apply(List.of(HAND_BACK));
 
     assertHandedBack(original);

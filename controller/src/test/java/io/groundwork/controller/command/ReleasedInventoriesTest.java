@@ -42,7 +42,10 @@ class ReleasedInventoriesTest {
   static List<Path> examples() throws IOException {
     try (Stream<Path> first = Files.list(Path.of("src/test/resources/inventories-1.0.0"));
         Stream<Path> second = Files.list(Path.of("src/test/resources/inventories-1.1.0"))) {
-      return Stream.concat(first, second).filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+      return Stream.concat(first, second)
+          .filter(file -> file.toString().endsWith(".yaml"))
+          .sorted()
+          .toList();
     }
   }
 
