@@ -13,7 +13,7 @@ import java.util.List;
 record FakeApt(Path status) {
 
   CommandResult run(List<String> argv) throws IOException {
-    String tool = argv.get(0).equals("env") ? argv.get(3) : argv.get(0);
+    String tool = argv.stream().filter(word -> !word.matches("env|\\w+=.*")).findFirst().orElse("");
     return switch (tool) {
       case "apt-cache" -> madison(argv.subList(2, argv.size()));
       case "apt-mark" -> mark(argv.get(1), argv.subList(2, argv.size()));
