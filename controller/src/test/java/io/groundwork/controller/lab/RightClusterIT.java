@@ -1,5 +1,9 @@
 package io.groundwork.controller.lab;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
@@ -27,53 +31,58 @@ class RightClusterIT {
             .toArray(String[]::new));
   }
 
-  private String state() {
-    return UnitHistory.processes(lab, "kafka.service", Lab.NODES)
-        + KafkaTools.of(lab).run("kafka-get-offsets.sh", "--topic " + LabState.TOPIC);
+private List<String> brokerProcesses() {
+    return UnitHistory.processes(lab, "kafka.service", Lab.NODES);
   }
+
 
   @Test
   @Tag(Suite.CI)
-  void anotherClustersInventoryStopsAndDeletesNothing(@TempDir Path directory) throws IOException {
-    String before = state();
+  void anotherClustersInventoryStopsAndDeletesNothing(@TempDir Path directory) throws Exception {
+    List<String> before = brokerProcesses();
     String name = lab.kafka4Inventory().get("/cluster");
-    HostsYaml renamed = lab.kafka4Inventory().set("/cluster", "staging");
-    Path config = directory.resolve("config");
-    HostsYaml misled =
-        lab.kafka4Inventory().set("/cluster", "staging").set("/ssh/config", config.toString());
-    StringBuilder entries = new StringBuilder();
-    for (String node : Lab.NODES) {
-      String path = "/hosts/" + node + "/address";
-      entries.append("Host %s\n  HostName %s\n".formatted(node, misled.get(path)));
-      // Nothing connects to these addresses: the entries lead to the lab.
-      misled.set(path, misled.get(path).replaceFirst("[0-9]+$", "20" + node.substring(4)));
+    try (TopicClients clients = new TopicClients(Map.of("bootstrap.servers", String.join(",", lab.brokers())))) {
+      clients.write(LabState.TOPIC, 300, Duration.ZERO);
+
+      assertThat(run(misledBySsh(directory.resolve("config")), "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
+          .contains("address-here", "of the cluster " + name);
+      assertThat(run(staging().set("/components/kafka/log_dirs", "[/var/lib/staging]"), "stop").expectExit(3).text())
+          .contains("belongs to the cluster " + name);
+      assertThat(run(staging(), "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
+          .contains("only under the recorded name");
+
+      clients.assertKept(LabState.TOPIC, 300);
     }
-    Files.writeString(config, entries);
-    HostsYaml second =
-        lab.kafka4Inventory()
-            .set("/cluster", "staging")
-            .set("/components/kafka/log_dirs", "[/var/lib/staging]");
-
-    assertThat(run(misled, "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
-        .contains("address-here", "of the cluster " + name);
-    assertThat(run(second, "stop").expectExit(3).text()).contains("belongs to the cluster " + name);
-    assertThat(run(renamed, "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
-        .contains("only under the recorded name");
-
-    assertThat(state()).isEqualTo(before);
+    assertThat(brokerProcesses()).isEqualTo(before);
   }
 
   @Test
   void aRenamedClusterGoesOnAndRecordsItsNewNameWhenTold() {
-    String before = state();
+    List<String> before = brokerProcesses();
     String name = lab.kafka4Inventory().get("/cluster");
-    HostsYaml renamed = lab.kafka4Inventory().set("/cluster", "shop");
     lab.markDirty();
 
-    assertThat(run(renamed, "install").expectExit(0).text()).contains("--renamed-from " + name);
-    run(renamed, "install", "--renamed-from", name).expectExit(0);
+    assertThat(run(staging(), "install").expectExit(0).text()).contains("--renamed-from " + name);
+    run(staging(), "install", "--renamed-from", name).expectExit(0);
 
-    assertThat(Groundwork.install(renamed).expectExit(0).text()).doesNotContain("cluster-name");
-    assertThat(state()).isEqualTo(before);
+    assertThat(Groundwork.install(staging()).expectExit(0).text()).doesNotContain("cluster-name");
+    assertThat(brokerProcesses()).isEqualTo(before);
+  }
+
+  private HostsYaml staging() {
+    return lab.kafka4Inventory().set("/cluster", "staging");
+  }
+
+  /** Returns hosts with other addresses, whose names ssh's configuration leads to the lab. */
+  private HostsYaml misledBySsh(Path config) throws IOException {
+    HostsYaml inventory = staging().set("/ssh/config", config.toString());
+    StringBuilder entries = new StringBuilder();
+    for (String node : Lab.NODES) {
+      String path = "/hosts/" + node + "/address";
+      entries.append("Host %s\n  HostName %s\n".formatted(node, inventory.get(path)));
+      inventory.set(path, inventory.get(path).replaceFirst("[0-9]+$", "20" + node.substring(4)));
+    }
+    Files.writeString(config, entries);
+    return inventory;
   }
 }
