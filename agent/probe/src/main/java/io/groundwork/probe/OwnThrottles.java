@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -30,9 +29,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * replicas and their sources are listed, so the replication of all others is never slowed down.
  *
  * <p>The throttles of others stay. The cluster itself shows which are Groundwork's, also after a
- * run was killed: its rates end in {@link #RATE_ENDING}, and its entries in the lists of topics are
- * marked ({@link ThrottledReplicas}). A broker that has a rate of its own keeps it, and that rate
- * then applies to the moves.
+ * run was killed: its rates end in certain digits ({@link ThrottleRates}), and its entries in the
+ * lists of topics are marked ({@link ThrottledReplicas}). A broker that has a rate of its own keeps
+ * it, and that rate then applies to the moves.
  *
  * <p>Kafka before 2.5.1 hides the values of rates. Such a rate is Groundwork's if its entries are
  * in the lists, unless these record that the broker had that rate before.
@@ -41,21 +40,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * broker has a rate.
  */
 final class OwnThrottles {
-  /** The rates at which a broker sends and receives throttled replicas. */
-  static final List<String> REPLICATION_RATES =
-      List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
 
   static final String FROM = "leader.replication.throttled.replicas";
   static final String TO = "follower.replication.throttled.replicas";
-
-  /** The rate at which a broker copies between its log directories. */
-  private static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-
-  /** The last three digits. People choose round numbers, or multiples of 1024. */
-  private static final int RATE_ENDING = 271;
-
-  private static final List<String> RATES =
-      List.of(REPLICATION_RATES.get(0), REPLICATION_RATES.get(1), DIRECTORY_RATE);
 
   /** Topics for each request, because the answer contains all settings of each topic. */
   private static final int BATCH = 500;
@@ -77,24 +64,15 @@ final class OwnThrottles {
     this.deadline = deadline;
   }
 
-  private static boolean isOwnRate(int broker, ConfigEntry rate, List<String> hiddenOfOthers) {
-    return rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
-        && (rate.value() == null
-            ? !hiddenOfOthers.contains(entry(broker, rate))
-            : rate.value().endsWith(Integer.toString(RATE_ENDING)));
-  }
-
-  private static String entry(int broker, ConfigEntry rate) {
-    return ThrottledReplicas.rateOfOthers(RATES.indexOf(rate.name()), broker);
-  }
-
   /** Returns the entries for the hidden rates that others have set. */
   private static List<String> hiddenOfOthers(
       Map<Integer, List<ConfigEntry>> rates, Collection<TopicThrottle> topics) {
     List<String> hidden = new ArrayList<>();
     rates.forEach(
         (id, all) ->
-            all.stream().filter(e -> e.value() == null).forEach(e -> hidden.add(entry(id, e))));
+            all.stream()
+                .filter(e -> e.value() == null)
+                .forEach(e -> hidden.add(ThrottleRates.entry(id, e))));
     Set<String> recorded = new HashSet<>();
     for (TopicThrottle topic : topics) {
       recorded.addAll(topic.sources().own());
@@ -111,15 +89,8 @@ final class OwnThrottles {
     Map<String, TopicThrottle> topics = topics(rates, Set.of());
     List<String> hidden = hiddenOfOthers(rates, topics.values());
     return new Answer.Throttled(
-        brokers(rates, (id, rate) -> isOwnRate(id, rate, hidden)), List.copyOf(topics.keySet()));
-  }
-
-  private static List<Integer> brokers(
-      Map<Integer, List<ConfigEntry>> rates, BiPredicate<Integer, ConfigEntry> with) {
-    return rates.entrySet().stream()
-        .filter(each -> each.getValue().stream().anyMatch(rate -> with.test(each.getKey(), rate)))
-        .map(Map.Entry::getKey)
-        .toList();
+        ThrottleRates.brokers(rates, (id, rate) -> ThrottleRates.isOwnRate(id, rate, hidden)),
+        List.copyOf(topics.keySet()));
   }
 
   Answer set(SetOwnThrottles query) throws UnansweredException, InterruptedException {
@@ -135,46 +106,17 @@ final class OwnThrottles {
                 new ConfigResource(ConfigResource.Type.TOPIC, name),
                 changes(
                     topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
-    int changed = alter(rateChanges(rates, hidden, query, OpType.SET));
+    int changed = alter(ThrottleRates.rateChanges(rates, hidden, query, OpType.SET));
     changed += alter(lists);
-    changed += alter(rateChanges(rates, hidden, query, OpType.DELETE));
-    List<Integer> others = brokers(rates, (id, rate) -> !isOwnRate(id, rate, hidden));
+    changed += alter(ThrottleRates.rateChanges(rates, hidden, query, OpType.DELETE));
+    List<Integer> others =
+        ThrottleRates.brokers(rates, (id, rate) -> !ThrottleRates.isOwnRate(id, rate, hidden));
     return new Answer.Text(
         "configurations changed: "
             + changed
             + (others.isEmpty()
                 ? ""
                 : "; the brokers " + others + " keep the rates that they had"));
-  }
-
-  /** Returns either the rates to set, or those to remove. */
-  private static Map<ConfigResource, Collection<AlterConfigOp>> rateChanges(
-      Map<Integer, List<ConfigEntry>> rates,
-      List<String> hidden,
-      SetOwnThrottles query,
-      OpType type) {
-    Set<Integer> copying = new HashSet<>();
-    for (PartitionMove move : query.moves()) {
-      copying.addAll(move.from());
-      copying.addAll(move.to());
-    }
-    String rate = Long.toString(query.bytesPerSecond() / 1000 * 1000 + RATE_ENDING);
-    Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-    rates.forEach(
-        (id, present) -> {
-          List<AlterConfigOp> operations = new ArrayList<>();
-          for (String name : RATES) {
-            boolean isWanted =
-                (name.equals(DIRECTORY_RATE) ? query.movingWithin() : copying).contains(id);
-            List<ConfigEntry> set = present.stream().filter(e -> e.name().equals(name)).toList();
-            boolean isOurs = set.stream().allMatch(each -> isOwnRate(id, each, hidden));
-            if (isOurs && (type == OpType.SET ? isWanted : !isWanted && !set.isEmpty())) {
-              operations.add(operation(name, isWanted ? rate : ""));
-            }
-          }
-          changes.put(new ConfigResource(ConfigResource.Type.BROKER, id.toString()), operations);
-        });
-    return changes;
   }
 
   /**
@@ -196,14 +138,15 @@ final class OwnThrottles {
     if (fewest.isEmpty() && former.isPresent()) {
       int minimum = former.getAsInt();
       operations.add(
-          operation(
+          ThrottleRates.operation(
               TopicMinimums.SETTING,
               minimum == ThrottledReplicas.INHERITED ? "" : Integer.toString(minimum)));
       former = OptionalInt.empty();
     } else if (fewest.isPresent()
         && fewest.getAsInt() < topic.minimum()
         && !topic.targets().isAll()) {
-      operations.add(operation(TopicMinimums.SETTING, Integer.toString(fewest.getAsInt())));
+      operations.add(
+          ThrottleRates.operation(TopicMinimums.SETTING, Integer.toString(fewest.getAsInt())));
       former =
           OptionalInt.of(
               former.orElse(topic.hasOwnMinimum() ? topic.minimum() : ThrottledReplicas.INHERITED));
@@ -211,10 +154,10 @@ final class OwnThrottles {
     ThrottledReplicas sources = topic.sources().with(sources(moves), hidden, OptionalInt.empty());
     ThrottledReplicas targets = topic.targets().with(targets(moves), hidden, former);
     if (!sources.equals(topic.sources())) {
-      operations.add(operation(FROM, sources.text()));
+      operations.add(ThrottleRates.operation(FROM, sources.text()));
     }
     if (!targets.equals(topic.targets())) {
-      operations.add(operation(TO, targets.text()));
+      operations.add(ThrottleRates.operation(TO, targets.text()));
     }
     return operations;
   }
@@ -235,12 +178,6 @@ final class OwnThrottles {
                     .filter(id -> !move.from().contains(id))
                     .map(id -> move.number() + ":" + id))
         .toList();
-  }
-
-  /** Returns the operation that sets a value, or removes the setting if the value is empty. */
-  private static AlterConfigOp operation(String name, String value) {
-    return new AlterConfigOp(
-        new ConfigEntry(name, value), value.isEmpty() ? OpType.DELETE : OpType.SET);
   }
 
   private int alter(Map<ConfigResource, Collection<AlterConfigOp>> changes)
@@ -264,7 +201,7 @@ final class OwnThrottles {
                 rates.put(
                     Integer.valueOf(id),
                     config.entries().stream()
-                        .filter(entry -> RATES.contains(entry.name()))
+                        .filter(entry -> ThrottleRates.RATES.contains(entry.name()))
                         .filter(entry -> entry.source() != ConfigSource.DEFAULT_CONFIG)
                         .filter(entry -> entry.source() != ConfigSource.STATIC_BROKER_CONFIG)
                         .toList()));

@@ -53,7 +53,8 @@ final class RunningReassignments {
         .stream()
         .flatMap(config -> config.entries().stream())
         .filter(
-            entry -> OwnThrottles.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
+            entry ->
+                ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
         .mapToLong(entry -> Long.parseLong(entry.value().strip()))
         .filter(rate -> rate != Long.MAX_VALUE)
         .min();

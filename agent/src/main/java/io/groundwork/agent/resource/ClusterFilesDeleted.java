@@ -3,10 +3,10 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.DataEntries.Content;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Deletes what Kafka and ZooKeeper have written into a directory that Groundwork did not create.
@@ -17,43 +17,6 @@ import java.util.regex.Pattern;
  */
 public record ClusterFilesDeleted(String path, Content content) implements Resource {
   private static final int NAMED = 5;
-
-  /** What is deleted. */
-  public enum Content {
-    /** Kafka's partitions, metadata, checkpoints and ids. */
-    DATA(
-        "meta\\.properties(\\.tmp)?|\\.lock|\\.kafka_cleanshutdown|bootstrap\\.checkpoint"
-            + "|(cleaner|log-start|recovery-point|replication)-offset-checkpoint(\\.tmp)?"),
-    /** ZooKeeper's snapshots, transaction logs and id. */
-    ZOOKEEPER_DATA("myid(\\.before-takeover)?|zookeeper_server\\.pid|initialize"),
-    /** Text logs, also rotated ones. */
-    LOGS(".+\\.(log|out)([.-][0-9][0-9.-]*(current)?)?(\\.gz)?");
-
-    private final String files;
-
-    Content(String files) {
-      this.files = files;
-    }
-
-    boolean has(String file) {
-      return file.matches(files);
-    }
-  }
-
-  static final Pattern PARTITION =
-      Pattern.compile(
-          "[\\w.-]+-\\d+(\\.\\p{XDigit}{32}-(delete|future|stray))?|remote-log-index-cache");
-  static final Pattern IN_PARTITION =
-      Pattern.compile(
-          "(\\d{20}(-\\d{10})?|\\d+_[\\w-]+)"
-              + "\\.(log|index|timeindex|txnindex|snapshot|checkpoint)"
-              + "(\\.(deleted|cleaned|swap|part|tmp))*"
-              + "|(leader-epoch-checkpoint|partition\\.metadata|quorum-state)(\\.tmp)?");
-  static final String VERSION = "version-2";
-  static final Pattern IN_VERSION =
-      Pattern.compile(
-          "(log|snapshot)\\.\\p{XDigit}+(\\.(gz|snappy))?"
-              + "|(accepted|current|updating)Epoch(\\.tmp)?");
 
   /** The names in the directory, without lost+found, which belongs to the file system. */
   private record Entries(List<String> own, List<String> others) {}
@@ -113,12 +76,14 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
     if (!isDirectory(node, entry)) {
       return content.has(name);
     }
-    boolean isVersion = content == Content.ZOOKEEPER_DATA && name.equals(VERSION);
-    if (!isVersion && !(content == Content.DATA && PARTITION.matcher(name).matches())) {
+    boolean isVersion = content == Content.ZOOKEEPER_DATA && name.equals(DataEntries.VERSION);
+    if (!isVersion && !(content == Content.DATA && DataEntries.PARTITION.matcher(name).matches())) {
       return false;
     }
     for (String file : node.list(entry)) {
-      if (!(isVersion ? IN_VERSION : IN_PARTITION).matcher(file).matches()) {
+      if (!(isVersion ? DataEntries.IN_VERSION : DataEntries.IN_PARTITION)
+          .matcher(file)
+          .matches()) {
         return false;
       }
     }

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
-import io.groundwork.agent.resource.ClusterFilesDeleted.Content;
 import io.groundwork.agent.takeover.DataPlace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +18,47 @@ import java.util.regex.Pattern;
  * @param ways paths of the directories that lead to another data directory of the same member
  * @param others all remaining paths
  */
-record DataEntries(List<String> own, List<String> ways, List<String> others) {
+public record DataEntries(List<String> own, List<String> ways, List<String> others) {
+  /** What is deleted. */
+  public enum Content {
+    /** Kafka's partitions, metadata, checkpoints and ids. */
+    DATA(
+        "meta\\.properties(\\.tmp)?|\\.lock|\\.kafka_cleanshutdown|bootstrap\\.checkpoint"
+            + "|(cleaner|log-start|recovery-point|replication)-offset-checkpoint(\\.tmp)?"),
+    /** ZooKeeper's snapshots, transaction logs and id. */
+    ZOOKEEPER_DATA("myid(\\.before-takeover)?|zookeeper_server\\.pid|initialize"),
+    /** Text logs, also rotated ones. */
+    LOGS(".+\\.(log|out)([.-][0-9][0-9.-]*(current)?)?(\\.gz)?");
+
+    private final String files;
+
+    Content(String files) {
+      this.files = files;
+    }
+
+    boolean has(String file) {
+      return file.matches(files);
+    }
+  }
+
+  static final Pattern PARTITION =
+      Pattern.compile(
+          "[\\w.-]+-\\d+(\\.\\p{XDigit}{32}-(delete|future|stray))?|remote-log-index-cache");
+
+  static final Pattern IN_PARTITION =
+      Pattern.compile(
+          "(\\d{20}(-\\d{10})?|\\d+_[\\w-]+)"
+              + "\\.(log|index|timeindex|txnindex|snapshot|checkpoint)"
+              + "(\\.(deleted|cleaned|swap|part|tmp))*"
+              + "|(leader-epoch-checkpoint|partition\\.metadata|quorum-state)(\\.tmp)?");
+
+  static final String VERSION = "version-2";
+
+  static final Pattern IN_VERSION =
+      Pattern.compile(
+          "(log|snapshot)\\.\\p{XDigit}+(\\.(gz|snappy))?"
+              + "|(accepted|current|updating)Epoch(\\.tmp)?");
+
   /** Other builds of Kafka add files of these forms to Apache's. */
   private static final Pattern OF_KAFKA = Pattern.compile("[a-z-]+-checkpoint|\\d+\\.[\\w.]+");
 
@@ -63,9 +102,9 @@ record DataEntries(List<String> own, List<String> ways, List<String> others) {
           : Content.DATA.has(name) || name.endsWith("-checkpoint");
     }
     if (place.isOfZooKeeper()) {
-      return name.equals(ClusterFilesDeleted.VERSION);
+      return name.equals(VERSION);
     }
-    if (!ClusterFilesDeleted.PARTITION.matcher(name).matches()) {
+    if (!PARTITION.matcher(name).matches()) {
       return false;
     }
     List<String> files = node.list(path);
@@ -74,8 +113,8 @@ record DataEntries(List<String> own, List<String> ways, List<String> others) {
 
   /** Checks the name of a file in a partition, or among ZooKeeper's snapshots. */
   static boolean isDataFile(String name) {
-    return ClusterFilesDeleted.IN_PARTITION.matcher(name).matches()
-        || ClusterFilesDeleted.IN_VERSION.matcher(name).matches()
+    return IN_PARTITION.matcher(name).matches()
+        || IN_VERSION.matcher(name).matches()
         || OF_KAFKA.matcher(name).matches();
   }
 

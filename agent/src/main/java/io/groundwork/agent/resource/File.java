@@ -4,7 +4,6 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
-import io.groundwork.agent.resource.Directory.FileModes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
-import io.groundwork.agent.resource.Directory.FileModes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -40,7 +40,7 @@ record FormerOwner(int uid, int gid, int mode) {
     if (now != null && !now.isLink() && !of(now).equals(this)) {
       node.chown(path, uid, gid);
       // Node.chmod refuses the setgid bit below directories that others can write.
-      CheckedCommand.run(node, List.of("chmod", "0" + Directory.FileModes.text(mode), "--", path));
+      CheckedCommand.run(node, List.of("chmod", "0" + FileModes.text(mode), "--", path));
     }
   }
 

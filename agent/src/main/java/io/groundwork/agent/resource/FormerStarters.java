@@ -84,7 +84,9 @@ record FormerStarters(
     List<String> allUnits = new ArrayList<>(units);
     Map<String, String> allLinks = new TreeMap<>(links);
     for (String name : names) {
-      if (!units.contains(name) && !FormerStart.isTemporary(name) && !isGroundworks(node, name)) {
+      if (!units.contains(name)
+          && !FormerStart.isTemporary(name)
+          && !Systemctl.isGroundworks(node, name)) {
         allUnits.add(name);
         allLinks.putAll(bootLinks(node, name));
       }
@@ -99,16 +101,6 @@ record FormerStarters(
     return program == null
         ? this
         : new FormerStarters(units, links, lines, new SupervisorControl(program));
-  }
-
-  /** Checks whether Groundwork has written the file of a unit. */
-  static boolean isGroundworks(NodeView node, String unit) throws IOException {
-    String path = UNITS + "/" + unit;
-    PathStatus file = node.stat(path);
-    return file != null
-        && file.isFile()
-        && new String(node.read(path, 64), StandardCharsets.UTF_8)
-            .startsWith("# Written by Groundwork");
   }
 
   /** 'systemctl disable' would also delete aliases, and a unit file that is a link. */

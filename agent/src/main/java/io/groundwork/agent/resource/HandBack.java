@@ -48,8 +48,7 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
       return Drift.NONE;
     }
     Drift.Collector drift = new Drift.Collector();
-    boolean runs =
-        FormerStarters.isGroundworks(node, unit) && node.unit(unit).active().equals("active");
+    boolean runs = Systemctl.isGroundworks(node, unit) && node.unit(unit).active().equals("active");
     drift.add(
         new Difference(
             runs ? Drift.RESTART : Drift.RUNNING,
@@ -75,7 +74,7 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
       recorded.requireStartable(node, unit);
     }
     TakeoverRecord record = found.with(TakeoverRecord.Progress.HANDING_BACK).save(node);
-    boolean isInstalled = FormerStarters.isGroundworks(node, unit);
+    boolean isInstalled = Systemctl.isGroundworks(node, unit);
     if (isInstalled) {
       String link = FormerStarters.UNITS + "/multi-user.target.wants/" + unit;
       if (node.stat(link) != null) {

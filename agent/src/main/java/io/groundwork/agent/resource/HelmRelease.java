@@ -3,6 +3,7 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.ReleaseObjects.Initialization;
 import io.groundwork.agent.resource.ReleaseObjects.Revision;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,20 +35,6 @@ public record HelmRelease(
     implements Resource {
   private static final String INSTALLED = "installed";
   private static final Duration LIMIT = Duration.ofMinutes(15);
-
-  /**
-   * The jobs that a chart creates only at helm's first attempt. Upgrades repeat them until they
-   * have succeeded, so they must keep what exists already.
-   *
-   * @param value of the chart; if true, an upgrade creates the jobs, too
-   * @param jobs their names
-   * @param statefulSet has a ready pod only after the jobs have succeeded
-   */
-  public record Initialization(String value, List<String> jobs, String statefulSet) {
-    public Initialization {
-      jobs = List.copyOf(jobs);
-    }
-  }
 
   public HelmRelease {
     source = List.copyOf(source);

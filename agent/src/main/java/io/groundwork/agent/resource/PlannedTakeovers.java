@@ -58,8 +58,6 @@ public final class PlannedTakeovers {
     if (takeover.has(Takeover.PROCESS)) {
       return Drift.of(Drift.RESTART, "run by another installation", "run by Groundwork");
     }
-    return FormerStarters.isGroundworks(node, unit)
-        ? null
-        : Drift.of(Drift.RUNNING, "no", "active");
+    return Systemctl.isGroundworks(node, unit) ? null : Drift.of(Drift.RUNNING, "no", "active");
   }
 }

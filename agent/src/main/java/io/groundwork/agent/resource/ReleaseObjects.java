@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
-import io.groundwork.agent.resource.HelmRelease.Initialization;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads the state of a {@link HelmRelease} from its objects in the cluster. */
-record ReleaseObjects(NodeView node, String release, String namespace) {
+public record ReleaseObjects(NodeView node, String release, String namespace) {
   /** The phase of a pod whose main containers have not started yet. */
   static final String WAITING = "Pending";
 
@@ -113,5 +112,19 @@ record ReleaseObjects(NodeView node, String release, String namespace) {
         .map(line -> (line + "\t").split("\t", -1))
         .forEach(row -> cells.put(row[0], row[1]));
     return cells;
+  }
+
+  /**
+   * The jobs that a chart creates only at helm's first attempt. Upgrades repeat them until they
+   * have succeeded, so they must keep what exists already.
+   *
+   * @param value of the chart; if true, an upgrade creates the jobs, too
+   * @param jobs their names
+   * @param statefulSet has a ready pod only after the jobs have succeeded
+   */
+  public record Initialization(String value, List<String> jobs, String statefulSet) {
+    public Initialization {
+      jobs = List.copyOf(jobs);
+    }
   }
 }

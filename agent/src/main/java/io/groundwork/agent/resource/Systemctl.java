@@ -2,7 +2,10 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +38,7 @@ final class Systemctl {
    */
   private static boolean hidesInitScript(Node node, String unit) throws IOException {
     return node.stat("/etc/init.d/" + unit.replaceFirst("\\.service$", "")) != null
-        && FormerStarters.isGroundworks(node, unit);
+        && isGroundworks(node, unit);
   }
 
   /** Brings a unit to rest, without stopping the units that require it. */
@@ -54,5 +57,15 @@ final class Systemctl {
     if (!commandResult.ok()) {
       throw new IOException("systemctl " + what + " failed: " + commandResult.output().strip());
     }
+  }
+
+  /** Checks whether Groundwork has written the file of a unit. */
+  static boolean isGroundworks(NodeView node, String unit) throws IOException {
+    String path = "/etc/systemd/system/" + unit;
+    PathStatus file = node.stat(path);
+    return file != null
+        && file.isFile()
+        && new String(node.read(path, 64), StandardCharsets.UTF_8)
+            .startsWith("# Written by Groundwork");
   }
 }

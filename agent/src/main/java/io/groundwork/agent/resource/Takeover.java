@@ -114,7 +114,7 @@ public record Takeover(
       record = record.with(record.starters().with(node, process, search.processes()));
     }
     record = record.with(TakeoverRecord.Progress.STOPPING).save(node);
-    record.starters().disable(node, unit, FormerStarters.isGroundworks(node, unit));
+    record.starters().disable(node, unit, Systemctl.isGroundworks(node, unit));
     if (process != null) {
       FormerStart.stop(node, process);
     }
@@ -221,7 +221,7 @@ public record Takeover(
         throw new IOException("the former process has not made way for " + unit);
       }
       requireStopped(node, record);
-      if (!FormerStarters.isGroundworks(node, unit)) {
+      if (!Systemctl.isGroundworks(node, unit)) {
         throw new IOException(
             "another program has replaced the file of "
                 + unit

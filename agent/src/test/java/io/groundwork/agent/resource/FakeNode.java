@@ -17,7 +17,6 @@ import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.resource.Directory.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -121,9 +121,10 @@ class GoldenCasesTest {
           .findFirst()
           .orElseThrow();
     }
-    if (type == HelmRelease.Initialization.class && text != null) {
+    if (type == ReleaseObjects.Initialization.class && text != null) {
       String[] parts = text.split("\\|", -1);
-      return new HelmRelease.Initialization(parts[0], List.of(parts[1].split(",", -1)), parts[2]);
+      return new ReleaseObjects.Initialization(
+          parts[0], List.of(parts[1].split(",", -1)), parts[2]);
     }
     if (type == long.class) {
       return Long.parseLong(text);

@@ -215,7 +215,7 @@ class ResourceRulesTest {
         new Archive.Reverted("/opt/tool/1.0"),
         new File.Reverted("/etc/kafka/server.properties", "broker.id=1\n"),
         new Directory.Reverted("/var/lib/kafka", true),
-        new ClusterFilesDeleted("/var/lib/zookeeper", ClusterFilesDeleted.Content.ZOOKEEPER_DATA),
+        new ClusterFilesDeleted("/var/lib/zookeeper", DataEntries.Content.ZOOKEEPER_DATA),
         new User.Reverted("kafka", "/var/lib/kafka", List.of("/var/lib/kafka")));
   }
 

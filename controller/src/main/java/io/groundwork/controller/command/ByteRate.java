@@ -9,7 +9,9 @@ final class ByteRate implements ITypeConverter<Long> {
   private static final long LEAST = 100_000;
 
   /** The rate of moves unless the user sets one. */
-  static final long DEFAULT = new ByteRate().convert(RebalanceCommand.THROTTLE);
+  static final long DEFAULT = new ByteRate().convert(ByteRate.THROTTLE);
+
+  static final String THROTTLE = "50MB/s";
 
   @Override
   public Long convert(String text) {

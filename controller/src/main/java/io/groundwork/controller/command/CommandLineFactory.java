@@ -9,7 +9,6 @@ import io.groundwork.controller.report.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -22,41 +21,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * inspect each one.
  */
 final class CommandLineFactory {
-  static final List<String> NAMES =
-      List.of(
-          "install",
-          "rebuild",
-          "reset",
-          "plan",
-          "check",
-          "verify",
-          "status",
-          "restart",
-          "reboot",
-          "stop",
-          "start",
-          "rebalance",
-          "remove",
-          "validate",
-          "manifests",
-          "metrics",
-          "client",
-          "requests",
-          "facts",
-          "kubeconfig",
-          "report",
-          "history",
-          "init",
-          "adopt",
-          "schema",
-          "completion",
-          "manual",
-          "lab",
-          "demo");
-
-  /** Options that may stand before the command and take the next argument as their value. */
-  private static final Set<String> VALUED =
-      Set.of("-i", "--inventory", "--limit", "--only", "--forks", "--output");
 
   /** Wider than any paragraph of the help. */
   private static final int UNWRAPPED = 1000;
@@ -166,26 +130,11 @@ final class CommandLineFactory {
 
   /** Returns the named command and those it uses itself, or all commands where none is named. */
   private static List<String> needed(String... args) {
-    String command = command(List.of(args));
+    String command = CommandNames.command(List.of(args));
     if (command == null) {
-      return NAMES;
+      return CommandNames.NAMES;
     }
     return command.equals("demo") ? List.of("install", "demo") : List.of(command);
-  }
-
-  /**
-   * Returns the command among the arguments: the first one that is neither an option nor an
-   * option's value. Null if that is not a command.
-   */
-  static @Nullable String command(List<String> args) {
-    for (int i = 0; i < args.size(); i++) {
-      if (VALUED.contains(args.get(i))) {
-        i++;
-      } else if (!args.get(i).startsWith("-")) {
-        return NAMES.contains(args.get(i)) ? args.get(i) : null;
-      }
-    }
-    return null;
   }
 
   private static int badArguments(ParameterException e, String[] args) {

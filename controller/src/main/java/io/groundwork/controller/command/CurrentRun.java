@@ -49,7 +49,7 @@ final class CurrentRun {
 
   /** Returns the command that was typed. The demo command counts as an install. */
   private static String command(CommandKind commandKind) {
-    String typed = CommandLineFactory.command(ProcessStart.arguments());
+    String typed = CommandNames.command(ProcessStart.arguments());
     return typed == null || typed.equals("demo")
         ? commandKind.name().toLowerCase(Locale.ROOT)
         : typed;

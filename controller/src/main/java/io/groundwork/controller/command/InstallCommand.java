@@ -72,7 +72,7 @@ public final class InstallCommand extends HostCommand {
       converter = ByteRate.class,
       description =
           "Maximum rate at which each broker copies replicas, for more replicas of a topic or to empty a log directory (default: "
-              + RebalanceCommand.THROTTLE
+              + ByteRate.THROTTLE
               + ").")
   private long throttle = ByteRate.DEFAULT;
 

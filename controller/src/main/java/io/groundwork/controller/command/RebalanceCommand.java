@@ -30,14 +30,13 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork rebalance -i hosts.yaml --yes --output json"
     })
 final class RebalanceCommand implements Callable<Integer> {
-  static final String THROTTLE = "50MB/s";
 
   @ParentCommand private GlobalOptions options = new GlobalOptions();
 
   @Option(
       names = "--throttle",
       paramLabel = "RATE",
-      defaultValue = THROTTLE,
+      defaultValue = ByteRate.THROTTLE,
       converter = ByteRate.class,
       description =
           "Maximum rate at which each broker sends and receives data for the moves (default:"

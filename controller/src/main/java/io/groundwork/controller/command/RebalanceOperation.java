@@ -3,16 +3,17 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageControl;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
 
 /**
@@ -56,7 +57,7 @@ public final class RebalanceOperation implements Operation {
         PartitionMoveSteps.of(planContext).orElseThrow(() -> unknown(planContext));
     PartitionRebalance partitionRebalance =
         new PartitionRebalance(
-            context,
+            new StageControl(context),
             reassignmentGates,
             rebalanceOptions.bytesPerSecond(),
             rebalanceOptions.dryRun());

@@ -67,7 +67,7 @@ final class RemoveCommand implements Callable<Integer> {
   @Option(
       names = "--throttle",
       paramLabel = "RATE",
-      defaultValue = RebalanceCommand.THROTTLE,
+      defaultValue = ByteRate.THROTTLE,
       converter = ByteRate.class,
       description =
           "Maximum rate at which each broker sends and receives data for the moves (default:"

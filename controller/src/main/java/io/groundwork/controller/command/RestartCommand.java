@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.PlanOverview;
@@ -78,7 +79,8 @@ public final class RestartCommand extends HostCommand {
       return;
     }
     review.confirm(consentAtTerminal(yes));
-    new StageRunner(context, context.gateRunner(change.inventoryPlan().phaseList())).finish(plan);
+    new StageRunner(context, new GateRunner(context, change.inventoryPlan().phaseList()))
+        .finish(plan);
     new LiveCheckRunner(context).checkAfterChange(plan);
     InstallCommand.endpoints(context, plan.planContext());
   }

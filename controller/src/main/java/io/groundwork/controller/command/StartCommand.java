@@ -60,7 +60,7 @@ public final class StartCommand extends HostCommand {
     ClusterPlan plan = change.plan();
     PlanContext planContext = plan.planContext();
     plan.report(context, false);
-    GateRunner gateRunner = context.gateRunner(change.inventoryPlan().phaseList());
+    GateRunner gateRunner = new GateRunner(context, change.inventoryPlan().phaseList());
     if (plan.hasDrift()) {
       new StageRunner(context, gateRunner).finish(plan);
     } else {

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.DataDiskUsage;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PendingStages;
@@ -61,7 +62,7 @@ public final class VerifyCommand extends HostCommand {
         .filter(disk -> disk.level() != Level.PASS)
         .forEach(disk -> context.report(disk.finding()));
     LiveVerification liveVerification =
-        new LiveVerification(context.gateRunner(plan.phaseList()).withShortTimeouts());
+        new LiveVerification(new GateRunner(context, plan.phaseList()).withShortTimeouts());
     List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(plan.phaseList()));
     if (closed.isEmpty() && plan.hasDrift()) {
       // Some resources are read from the cluster, which may have been starting. It answers now.

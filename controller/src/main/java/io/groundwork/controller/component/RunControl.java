@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public interface RunControl {
   void stopAtError(List<? extends Event> findings);
 
   /** Reports why the run is refused, and ends it. */
-  RuntimeException refuse(@Nullable String host, String what, String why, String next);
+  RunAbortedException refuse(@Nullable String host, String what, String why, String next);
 
   /** Phases that have been compared with the hosts. */
   interface PlannedPhases {

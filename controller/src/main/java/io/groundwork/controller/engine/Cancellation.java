@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,15 +56,6 @@ public final class Cancellation {
   public void throwIfCancelled() {
     if (isCancelled()) {
       throw new RunAbortedException("the run was stopped");
-    }
-  }
-
-  /** Ends the run. The reason has been reported as an event before. */
-  public static class RunAbortedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    public RunAbortedException(String why) {
-      super(why);
     }
   }
 }

@@ -44,20 +44,16 @@ public record ClockCorrect(String host, List<String> others) implements Gate {
                     host, facts.keySet().stream().filter(other -> !other.equals(host)).toList()));
           }
         });
-    return context
-        .gateRunner(plan.phaseList())
-        .withShortTimeouts()
-        .findClosedGates(gates)
-        .keySet()
-        .stream()
-        .map(
-            gate ->
-                new Refusal(
-                        "nothing was started",
-                        "its clock is wrong after a reboot, see the closed gate above",
-                        "Set the clock, then run the command again.")
-                    .failure(gate.host()))
-        .toList();
+    return new GateRunner(context, plan.phaseList())
+        .withShortTimeouts().findClosedGates(gates).keySet().stream()
+            .map(
+                gate ->
+                    new Refusal(
+                            "nothing was started",
+                            "its clock is wrong after a reboot, see the closed gate above",
+                            "Set the clock, then run the command again.")
+                        .failure(gate.host()))
+            .toList();
   }
 
   @Override

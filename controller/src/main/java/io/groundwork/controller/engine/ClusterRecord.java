@@ -4,11 +4,18 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StartedProperties;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,5 +75,31 @@ public record ClusterRecord(
             + String.join("\n", PropertiesFormat.lines(lines))
             + "\n";
     return new File(PATH, text, "root", "root", "0600", false);
+  }
+
+  /** Returns the marks that the inventory gives a host. */
+  public static Map<String, List<String>> marksOf(
+      RunContext context, PlanContext hosts, String hostName) {
+    Host host = Objects.requireNonNull(hosts.inventory().hosts().get(hostName));
+    Map<String, List<String>> marks = new TreeMap<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (component, each) -> {
+              if (host.has(component) && !each.schema().isOnEveryHost()) {
+                HostRequirements needs = each.requirements(hosts.inventory(), host);
+                Integer id =
+                    each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
+                marks.put(
+                    component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
+                marks.put(
+                    component + "." + PORTS,
+                    needs.ports().stream().map(RequiredPort::ports).distinct().toList());
+                marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
+              }
+            });
+    marks.values().removeIf(List::isEmpty);
+    return marks;
   }
 }

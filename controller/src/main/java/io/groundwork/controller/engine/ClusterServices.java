@@ -38,10 +38,9 @@ public final class ClusterServices {
     Set<String> components = context.runInputs().components().keySet();
     this.context = context;
     this.planContext = planContext;
-    this.install =
-        new PhaseList(context.phases(planContext, planContext.facts().keySet(), components));
+    this.install = PhaseList.of(context, planContext, planContext.facts().keySet(), components);
     this.phases = install.services((host, service) -> service).phases();
-    this.gateRunner = context.gateRunner(install);
+    this.gateRunner = new GateRunner(context, install);
   }
 
   public PlanContext planContext() {

@@ -7,10 +7,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
-import io.groundwork.agent.resource.FileCopy;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.Service;
-import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.diagnosis.FailureCause;
@@ -21,16 +18,12 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
 import io.groundwork.controller.report.SupportFiles;
 import io.groundwork.controller.session.SessionException;
-import io.groundwork.inventory.Host;
-import io.groundwork.inventory.Inventory;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects symptoms from nodes, once for each unit or path, and looks for known causes in them. The
@@ -49,6 +42,7 @@ final class Diagnostics {
   private static final int MOST_LINE = 1000;
 
   private final RunContext context;
+  private final DiagnosisRequests requests;
   private final PhaseList phaseList;
   private final Map<String, Symptoms> symptomsByTarget = new ConcurrentHashMap<>();
   private final Set<String> reportedTargets = ConcurrentHashMap.newKeySet();
@@ -59,12 +53,13 @@ final class Diagnostics {
    */
   Diagnostics(RunContext context, PhaseList phaseList) {
     this.context = context;
+    this.requests = new DiagnosisRequests(context, phaseList);
     this.phaseList = phaseList;
   }
 
   /** Checks whether the node shows no symptoms of the service. */
   boolean isHealthy(Gate.Suspect service) {
-    return symptoms(service.host(), requestFor(service)).isHealthy();
+    return symptoms(service.host(), requests.of(service)).isHealthy();
   }
 
   /**
@@ -73,7 +68,7 @@ final class Diagnostics {
    * @param why the reason that the gate gives, which is searched for known causes, too
    */
   Reason diagnose(Gate.Suspect service, String why) {
-    return diagnose(service.host(), requestFor(service), why);
+    return diagnose(service.host(), requests.of(service), why);
   }
 
   /**
@@ -82,67 +77,7 @@ final class Diagnostics {
    * @param error the error message, which is searched for known causes, too
    */
   Reason diagnose(HostPhase hostPhase, Resource resource, String error) {
-    return diagnose(hostPhase.host(), requestFor(hostPhase, resource), error);
-  }
-
-  /** Returns the request for a gate's suspect, including the configuration files of its unit. */
-  private DiagnosisRequest requestFor(Gate.Suspect suspect) {
-    List<String> files =
-        phaseList.hostPhases(suspect.host()).stream()
-            .flatMap(hostPhase -> hostPhase.resources().stream())
-            .filter(r -> r instanceof Service service && service.unit().equals(suspect.unit()))
-            .flatMap(resource -> ((Service) resource).inputs().stream())
-            .toList();
-    return DiagnosisRequest.ofUnit(suspect.unit(), suspect.port(), directories(suspect))
-        .with(withoutCopies(suspect.host(), files));
-  }
-
-  /** Copies are keystores and files with passwords, in formats that cannot be masked. */
-  private List<String> withoutCopies(String host, List<String> files) {
-    List<String> copies =
-        phaseList.hostPhases(host).stream()
-            .flatMap(hostPhase -> hostPhase.resources().stream())
-            .filter(FileCopy.class::isInstance)
-            .map(Resource::startupFile)
-            .toList();
-    return files.stream().filter(file -> !copies.contains(file)).toList();
-  }
-
-  /** Returns all data directories of a service; its gates name only the first. */
-  private List<String> directories(Gate.Suspect suspect) {
-    Inventory inventory = context.runInputs().inventory();
-    Host host = inventory.hosts().get(suspect.host());
-    Set<String> directories = new LinkedHashSet<>();
-    if (!suspect.dataDir().isEmpty()) {
-      directories.add(suspect.dataDir());
-      context
-          .runInputs()
-          .components()
-          .forEach(
-              (name, component) -> {
-                if (host != null && host.has(name) && suspect.unit().equals(name + ".service")) {
-                  directories.addAll(component.requirements(inventory, host).dataDirectories());
-                }
-              });
-    }
-    return List.copyOf(directories);
-  }
-
-  /**
-   * Returns the request for a resource that failed. The port and the data directory of a service
-   * are taken from the gates of its phase.
-   */
-  private DiagnosisRequest requestFor(HostPhase hostPhase, Resource resource) {
-    if (!(resource instanceof Service service)) {
-      return resource.diagnosis();
-    }
-    return hostPhase.phase().gates().stream()
-        .flatMap(gate -> gate.suspects().stream())
-        .filter(s -> s.host().equals(hostPhase.host()) && s.unit().equals(service.unit()))
-        .findFirst()
-        .map(s -> DiagnosisRequest.ofUnit(s.unit(), s.port(), directories(s)))
-        .orElseGet(() -> DiagnosisRequest.ofUnit(service.unit(), 0, List.of()))
-        .with(withoutCopies(hostPhase.host(), service.inputs()));
+    return diagnose(hostPhase.host(), requests.of(hostPhase, resource), error);
   }
 
   private Reason diagnose(String host, DiagnosisRequest diagnosisRequest, String error) {
@@ -173,19 +108,7 @@ final class Diagnostics {
             query -> context.sessionPool().ask(host, query),
             symptoms.state(),
             request.paths(),
-            user(host, request.unit())));
-  }
-
-  /** Returns the user of a unit of this run; null if it is not among them, or names none. */
-  private @Nullable String user(String host, String unit) {
-    return phaseList.hostPhases(host).stream()
-        .flatMap(hostPhase -> hostPhase.resources().stream())
-        .filter(resource -> resource instanceof Unit own && own.name().equals(unit))
-        .flatMap(resource -> ((Unit) resource).content().lines())
-        .filter(line -> line.startsWith("User="))
-        .map(line -> line.substring("User=".length()))
-        .findFirst()
-        .orElse(null);
+            requests.user(host, request.unit())));
   }
 
   /**
@@ -193,7 +116,7 @@ final class Diagnostics {
    * result is not cached, because the final diagnosis may show something else.
    */
   boolean failureRecurs(Gate.Suspect service) {
-    return FailureCause.of("", ask(service.host(), requestFor(service)).logText())
+    return FailureCause.of("", ask(service.host(), requests.of(service)).logText())
         .filter(RecognizedCause::isPermanent)
         .isPresent();
   }
@@ -203,7 +126,7 @@ final class Diagnostics {
    * free space, or if the node does not answer.
    */
   String fullDisk(Gate.Suspect service) {
-    List<String> directories = directories(service);
+    List<String> directories = requests.directories(service);
     if (directories.isEmpty()
         || !(context
                 .sessionPool()
@@ -229,7 +152,7 @@ final class Diagnostics {
 
   /** Checks whether the log of a service shows a known cause. */
   boolean hasKnownCause(Gate.Suspect service) {
-    DiagnosisRequest request = requestFor(service);
+    DiagnosisRequest request = requests.of(service);
     return cause(service.host(), request, "", symptoms(service.host(), request))
         .filter(cause -> !cause.name().isEmpty())
         .isPresent();

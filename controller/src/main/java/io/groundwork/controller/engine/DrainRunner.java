@@ -1,7 +1,7 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.HostDrain;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.SessionException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

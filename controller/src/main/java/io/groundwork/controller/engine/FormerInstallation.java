@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.resource.ClusterFilesDeleted;
-import io.groundwork.agent.resource.ClusterFilesDeleted.Content;
+import io.groundwork.agent.resource.DataEntries.Content;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;

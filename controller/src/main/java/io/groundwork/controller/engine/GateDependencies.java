@@ -2,7 +2,7 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

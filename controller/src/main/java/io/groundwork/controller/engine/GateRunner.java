@@ -6,10 +6,10 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
+import io.groundwork.controller.report.RunAbortedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,15 @@ public final class GateRunner {
   private final Function<Gate, GateTimeout> timeouts;
   private final Set<InterruptibleWait> waits;
 
-  GateRunner(RunContext context, PhaseList phaseList) {
+  /** Creates a runner for gates that belong to no phase of this run. */
+  public GateRunner(RunContext context) {
+    this(context, new PhaseList(List.of()));
+  }
+
+  /**
+   * @param phaseList the phases of the run; the diagnosis takes from them which files a unit reads
+   */
+  public GateRunner(RunContext context, PhaseList phaseList) {
     this.context = context;
     this.diagnostics = new Diagnostics(context, phaseList);
     this.gatePoller =

@@ -1,6 +1,6 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +61,8 @@ public final class HostExecutor implements AutoCloseable {
 
   /**
    * Waits for all futures and returns their results. If some failed, it throws the first failure
-   * that is not a mere {@link Cancellation.RunAbortedException}, where there is one; later failures
-   * are added as suppressed.
+   * that is not a mere {@link RunAbortedException}, where there is one; later failures are added as
+   * suppressed.
    */
   public static <T> List<T> awaitAll(List<CompletableFuture<T>> futures) {
     RuntimeException first = null;
@@ -86,8 +86,8 @@ public final class HostExecutor implements AutoCloseable {
 
   /**
    * Completes when both futures are complete. If both failed, it fails with the one that is not a
-   * {@link Cancellation.RunAbortedException}, so that the original cause is not hidden by the hosts
-   * that were stopped because of it.
+   * {@link RunAbortedException}, so that the original cause is not hidden by the hosts that were
+   * stopped because of it.
    */
   static CompletableFuture<Void> whenBoth(
       CompletableFuture<Void> one, CompletableFuture<Void> other) {

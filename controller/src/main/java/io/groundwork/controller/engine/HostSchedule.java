@@ -1,9 +1,9 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.StopCheck;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,7 +149,7 @@ final class HostSchedule {
   }
 
   private void start(HostPhase hostPhase, List<HostPhase> heldBack) {
-    MemberTakeover.confirmation(hostPhase.resources())
+    PhaseList.confirmation(hostPhase.resources())
         .ifPresentOrElse(
             confirmation -> {
               takeover.apply(heldBack, confirmation);

@@ -90,7 +90,7 @@ public final class LiveCheckRunner {
    * facts.
    */
   public PlanContext checkAfterChange(ClusterPlan plan) {
-    PlanContext present = context.refreshFacts(plan.planContext());
+    PlanContext present = new Preflight(context).refreshFacts(plan.planContext());
     begin(plan.phaseList(), present).finish(true);
     return present;
   }
@@ -115,7 +115,7 @@ public final class LiveCheckRunner {
       context.cancellation().throwIfCancelled();
       if (await(checks).stream().anyMatch(Finding::fixedByInstall) && isSettled) {
         // A service may have been starting when it was asked.
-        PlanContext now = context.refreshFacts(planContext);
+        PlanContext now = new Preflight(context).refreshFacts(planContext);
         for (Component component : context.runInputs().components().values()) {
           ask(now, component).stream()
               .filter(finding -> !isDriftOfResource(finding))

@@ -2,7 +2,7 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;

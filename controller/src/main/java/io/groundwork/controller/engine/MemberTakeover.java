@@ -3,10 +3,9 @@ package io.groundwork.controller.engine;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Takeover;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PhaseList.HostPhase;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Takes one member over, in its turn of a rolling restart. The take-over is confirmed only when the
@@ -22,14 +21,6 @@ final class MemberTakeover {
     this.context = context;
     this.gateRunner = gateRunner;
     this.resourceApplier = resourceApplier;
-  }
-
-  /** Returns the end of the take-over among resources; empty if they take nothing over. */
-  static Optional<Takeover.Confirmed> confirmation(List<Resource> resources) {
-    return resources.stream()
-        .filter(Takeover.Confirmed.class::isInstance)
-        .map(Takeover.Confirmed.class::cast)
-        .findFirst();
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.report.Report.HostStates;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
 import io.groundwork.controller.session.SessionException;
 

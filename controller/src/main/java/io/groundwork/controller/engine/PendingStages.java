@@ -97,7 +97,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
       if (gate == null) {
         throw context.refuse(PENDING.failure(null));
       }
-      if (!context.gateRunner().findClosedGates(List.of(gate)).isEmpty()) {
+      if (!new GateRunner(context).findClosedGates(List.of(gate)).isEmpty()) {
         throw context.refuse(
             null,
             "not rebuilt",

@@ -69,17 +69,10 @@ public final class PendingTakeovers {
   /** Reports what the take-overs of a plan will do to the former installation. */
   public static void announce(RunContext context, ClusterPlan plan) {
     for (ClusterPlan.Item item : items(plan)) {
-      for (String text : describe(item)) {
+      for (String text : PlanEffects.describeTakeover(item)) {
         context.note(item.hostPhase().host(), item.hostPhase().phase().component(), text);
       }
     }
-  }
-
-  /** Returns a sentence for each change that a take-over or a hand-back makes. */
-  static List<String> describe(ClusterPlan.Item item) {
-    return item.observation().drift().differences().stream()
-        .map(each -> item.resource().id() + ": " + each.seen() + " will be " + each.wanted())
-        .toList();
   }
 
   private static List<ClusterPlan.Item> items(ClusterPlan plan) {

@@ -2,6 +2,7 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Takeover;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -30,8 +32,18 @@ public record PhaseList(List<Phase> phases) {
 
   /** Returns the phases of everything that the run may change. */
   public static PhaseList of(RunContext context, PlanContext planContext) {
-    return new PhaseList(
-        context.phases(planContext, context.changeableHosts(), context.selectedComponents()));
+    return of(context, planContext, context.changeableHosts(), context.selectedComponents());
+  }
+
+  /** Returns the phases of some components on some hosts. */
+  public static PhaseList of(
+      RunContext context, PlanContext planContext, Set<String> hosts, Set<String> components) {
+    return of(
+        context.runInputs().playbook(),
+        context.runInputs().components(),
+        planContext,
+        hosts,
+        components);
   }
 
   /**
@@ -139,7 +151,7 @@ public record PhaseList(List<Phase> phases) {
   private static boolean takesOver(List<Phase> phases) {
     return phases.stream()
         .flatMap(phase -> phase.resourcesByHost().values().stream())
-        .anyMatch(resources -> MemberTakeover.confirmation(resources).isPresent());
+        .anyMatch(resources -> confirmation(resources).isPresent());
   }
 
   private static Phase limited(
@@ -167,5 +179,13 @@ public record PhaseList(List<Phase> phases) {
       }
     }
     return steps;
+  }
+
+  /** Returns the end of the take-over among resources; empty if they take nothing over. */
+  static Optional<Takeover.Confirmed> confirmation(List<Resource> resources) {
+    return resources.stream()
+        .filter(Takeover.Confirmed.class::isInstance)
+        .map(Takeover.Confirmed.class::cast)
+        .findFirst();
   }
 }

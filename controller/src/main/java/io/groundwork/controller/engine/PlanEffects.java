@@ -179,8 +179,7 @@ public final class PlanEffects {
       String text = "receives " + archive.name() + ", " + sending(host, archive.size());
       effects.add(new Effect(host, component, text));
     } else if (item.resource() instanceof Takeover) {
-      PendingTakeovers.describe(item)
-          .forEach(text -> effects.add(new Effect(host, component, text)));
+      describeTakeover(item).forEach(text -> effects.add(new Effect(host, component, text)));
     } else if (item.resource() instanceof HandBack back
         && item.observation().drift().needsRestart()) {
       restarts.put(host, back.unit());
@@ -263,5 +262,12 @@ public final class PlanEffects {
             + RestartGroup.describe(groups)
             + " (current order; the leader is determined again during the run)";
     effects.add(new Effect(null, phase.component(), text));
+  }
+
+  /** Returns a sentence for each change that a take-over or a hand-back makes. */
+  static List<String> describeTakeover(ClusterPlan.Item item) {
+    return item.observation().drift().differences().stream()
+        .map(each -> item.resource().id() + ": " + each.seen() + " will be " + each.wanted())
+        .toList();
   }
 }

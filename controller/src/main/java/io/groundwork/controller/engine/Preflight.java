@@ -4,10 +4,10 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.preflight.VulnerabilityCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
@@ -111,6 +111,12 @@ public final class Preflight {
   /** Continues with a host that has rebooted, over a new session, and takes its lock again. */
   public void reconnect(Host host, Session session) {
     new GatherFacts(context, Access.CHANGE).join(host, session);
+  }
+
+  /** Gathers the facts of the same hosts again, because the run has changed them. */
+  public PlanContext refreshFacts(PlanContext planContext) {
+    return new GatherFacts(context.withInventory(planContext.inventory()), Access.READ)
+        .refresh(planContext);
   }
 
   /** Resolves the archives and returns the plan context of hosts whose facts are known already. */

@@ -5,7 +5,7 @@ import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.StopCheck;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,35 +1,25 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.LiveStages;
-import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.RunControl;
-import io.groundwork.controller.component.Stage.Timing;
-import io.groundwork.controller.component.Step;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that an operation works with. Components see it as {@link RunControl}. */
+/** The objects that an operation works with. */
 public record RunContext(
     RunInputs runInputs,
     RunScope scope,
     HostExecutor executor,
     SessionPool sessionPool,
     HostOutcomes hostOutcomes,
-    Cancellation cancellation)
-    implements RunControl {
+    Cancellation cancellation) {
 
   /** Shorter waits are not reported, because they would not be visible in the timeline. */
   private static final long SHORTEST_WAIT_MILLIS = 2;
@@ -76,7 +66,6 @@ public record RunContext(
    * @param host the host concerned, or null for the run as a whole
    * @throws RunAbortedException always
    */
-  @Override
   public RunAbortedException refuse(@Nullable String host, String what, String why, String next) {
     throw refuse(new Event.Failed(host, what, why, next, ExitCodes.FAILED));
   }
@@ -102,7 +91,6 @@ public record RunContext(
    *
    * @throws RunAbortedException if there is an error
    */
-  @Override
   public void stopAtError(List<? extends Event> findings) {
     if (!report(findings)) {
       throw new RunAbortedException("a check has failed");
@@ -116,92 +104,20 @@ public record RunContext(
         || (event instanceof Event.Finding finding && finding.level() == Event.Level.ERROR);
   }
 
-  @Override
-  public NodeQueries nodeQueries() {
-    return sessionPool;
-  }
-
-  @Override
   public Set<String> changeableHosts() {
     return scope.changeableHosts();
   }
 
-  @Override
   public Set<String> selectedComponents() {
     return scope.selectedComponents();
   }
 
-  @Override
-  public boolean hasTransitions(PlanContext planContext) {
-    return new PendingStages(this, planContext).hasTransitions();
-  }
-
-  @Override
-  public PlanContext refreshFacts(PlanContext planContext) {
-    return new GatherFacts(withInventory(planContext.inventory()), Preflight.Access.READ)
-        .refresh(planContext);
-  }
-
-  @Override
-  public List<Phase> phases(PlanContext planContext, Set<String> hosts, Set<String> components) {
-    return PhaseList.of(
-            runInputs.playbook(), runInputs.components(), planContext, hosts, components)
-        .phases();
-  }
-
-  @Override
-  public PlannedPhases plan(PlanContext planContext, List<Phase> phases) {
-    RunContext own = withInventory(planContext.inventory());
-    return new StageRunner.Planned(own, new Planner(own).plan(new PhaseList(phases), planContext));
-  }
-
-  @Override
-  public void followUp(String component, LiveStages stages, PlanContext present) {
-    var unused =
-        new StageRunner(this)
-            .runLive(new StageList(this, Map.of(component, stages)), Timing.FOLLOW_UP, present);
-  }
-
-  @Override
-  public void requireOpen(List<Gate> gates) {
-    gateRunner().requireOpen(gates);
-  }
-
-  @Override
-  public void requireOpenNow(List<Gate> gates) {
-    gateRunner().withShortTimeouts().requireOpen(gates);
-  }
-
-  @Override
-  public void run(Step step) {
-    gateRunner().run(List.of(step));
-  }
-
-  @Override
   public void throwIfCancelled() {
     cancellation.throwIfCancelled();
   }
 
-  @Override
   public void report(Event event) {
     runInputs.events().add(event);
-  }
-
-  @Override
-  public void markChanged(String host) {
-    hostOutcomes.markChanged(host);
-  }
-
-  /** Returns a runner for gates that belong to no phase of this run. */
-  public GateRunner gateRunner() {
-    return gateRunner(new PhaseList(List.of()));
-  }
-
-  /**
-   * @param phaseList the phases of the run; the diagnosis takes from them which files a unit reads
-   */
-  public GateRunner gateRunner(PhaseList phaseList) {
-    return new GateRunner(this, phaseList);
   }
 
   /**
@@ -234,5 +150,10 @@ public record RunContext(
               work.run();
               return "";
             });
+  }
+
+  /** Reports what the run does or has seen. */
+  public void note(@Nullable String host, String component, String text) {
+    report(new Event.Note(host, component, text));
   }
 }

@@ -16,8 +16,8 @@ import java.util.function.Function;
  *
  * @param components by name
  * @param archiveResolver returns the archives that settings name, by their location as written in
- *     the inventory; throws a {@link Cancellation.RunAbortedException} if one is missing or does
- *     not match its digest, after reporting it
+ *     the inventory; throws a {@link RunAbortedException} if one is missing or does not match its
+ *     digest, after reporting it
  * @param ticker the clock of all waiting for gates
  * @param runInfo id, user and command of the run
  */

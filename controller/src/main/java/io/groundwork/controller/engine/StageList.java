@@ -38,7 +38,7 @@ public final class StageList {
   public StageList(RunContext context) {
     this(context, new LinkedHashMap<>());
     for (Component component : context.runInputs().components().values()) {
-      live.put(component.schema().name(), component.liveStages(context));
+      live.put(component.schema().name(), component.liveStages(new StageControl(context)));
     }
   }
 

@@ -5,9 +5,9 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Stage.Timing;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.PendingStages.Entry;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +24,7 @@ public final class StageRunner {
 
   public StageRunner(RunContext context) {
     this.context = context;
-    this.gateRunners = context::gateRunner;
+    this.gateRunners = phaseList -> new GateRunner(context, phaseList);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class StageRunner {
       context.stopAtError(new Planned(context, plan).membersWithoutData());
     }
     // A diagnosis needs the files of all services, also of those that a stage leaves alone.
-    StageRunner early = new StageRunner(context, context.gateRunner(reviewed.phaseList()));
+    StageRunner early = new StageRunner(context, new GateRunner(context, reviewed.phaseList()));
     int prepared = stages.begun();
     present = early.runPlanned(stages, Timing.TRANSITION, present);
     present = early.runPlanned(stages, Timing.MAINTENANCE, present);
@@ -83,7 +83,7 @@ public final class StageRunner {
       plan = planAgain(present);
     }
     plan.report(context, false);
-    new StageRunner(context, context.gateRunner(plan.phaseList())).applyPhases(plan, stages);
+    new StageRunner(context, new GateRunner(context, plan.phaseList())).applyPhases(plan, stages);
     return new LiveCheckRunner(context).checkAfterChange(plan);
   }
 
@@ -101,7 +101,9 @@ public final class StageRunner {
       reports.finish(isOpen);
     }
     // A plan for a follow-up has anticipated its facts.
-    return stages.expects(Timing.FOLLOW_UP) ? context.refreshFacts(present) : present;
+    return stages.expects(Timing.FOLLOW_UP)
+        ? new Preflight(context).refreshFacts(present)
+        : present;
   }
 
   private ClusterPlan planAgain(PlanContext present) {
@@ -120,7 +122,8 @@ public final class StageRunner {
     PlanContext planned = plan.planContext();
     int first = pause.getAsInt();
     apply(first == phases.size() ? plan : plan(planned, phases.subList(0, first)));
-    var unusedFacts = runLive(stages, Timing.AFTER_RESTARTS, context.refreshFacts(planned));
+    var unusedFacts =
+        runLive(stages, Timing.AFTER_RESTARTS, new Preflight(context).refreshFacts(planned));
     finish(plan(planned, phases.subList(first, phases.size())));
   }
 
@@ -137,7 +140,7 @@ public final class StageRunner {
       applyIfDrifted(present, pending.withEarlierPhases(entry));
       entry.stage().tasks().forEach(task -> apply(task, present));
     }
-    return due.isEmpty() ? present : context.refreshFacts(present);
+    return due.isEmpty() ? present : new Preflight(context).refreshFacts(present);
   }
 
   /** Asks for the stages that are due, applies the first, reads the facts again, and repeats. */
@@ -149,7 +152,7 @@ public final class StageRunner {
       context.throwIfCancelled();
       Stage stage = stages.begin(due).stage();
       Objects.requireNonNull(stage.steps()).run();
-      present = stage.hosts().isEmpty() ? present : context.refreshFacts(present);
+      present = stage.hosts().isEmpty() ? present : new Preflight(context).refreshFacts(present);
     }
     return present;
   }

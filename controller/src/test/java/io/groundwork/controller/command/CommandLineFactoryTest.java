@@ -94,7 +94,7 @@ class CommandLineFactoryTest {
     assertThat(errors()).contains("'groundwork reset' removes what was installed");
     assertThat(run("ping", "--output", "json")).isEqualTo(5);
     assertThat(output()).contains("'groundwork check' connects to all hosts");
-    assertThat(CommandLineFactory.NAMES).allMatch(name -> OtherWords.advice(name) == null);
+    assertThat(CommandNames.NAMES).allMatch(name -> OtherWords.advice(name) == null);
   }
 
   @Test
@@ -119,7 +119,7 @@ class CommandLineFactoryTest {
 
   @Test
   void everyCommandHasHelp() {
-    for (String name : CommandLineFactory.NAMES) {
+    for (String name : CommandNames.NAMES) {
       if (!name.equals("lab")) {
         assertThat(run(name, "--help")).as(name).isZero();
       }
@@ -163,7 +163,7 @@ class CommandLineFactoryTest {
 
   @Test
   void anInventoryCanHaveTheNameOfACommand() {
-    assertThat(CommandLineFactory.command(List.of("-i", "lab", "install"))).isEqualTo("install");
+    assertThat(CommandNames.command(List.of("-i", "lab", "install"))).isEqualTo("install");
     assertThat(run("-i", "lab", "validate")).isEqualTo(5);
     assertThat(output() + errors()).doesNotContain("Unmatched");
   }
@@ -254,7 +254,7 @@ class CommandLineFactoryTest {
   @Test
   void theManualPageHasTheHelpOfEveryCommand() {
     assertThat(run("manual")).isZero();
-    for (String name : CommandLineFactory.NAMES) {
+    for (String name : CommandNames.NAMES) {
       assertThat(output()).contains("\n.SH GROUNDWORK " + name.toUpperCase(Locale.ROOT) + "\n");
     }
     assertThat(output().lines().filter(line -> line.startsWith("'"))).isEmpty();

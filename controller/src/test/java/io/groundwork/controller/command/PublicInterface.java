@@ -25,7 +25,7 @@ final class PublicInterface {
   static Set<String> lines() throws IOException {
     PublicInterface all = new PublicInterface();
     all.addSettings("", all.schema);
-    for (String name : CommandLineFactory.NAMES) {
+    for (String name : CommandNames.NAMES) {
       all.addCommand(CommandLineFactory.line(name).getSubcommands().get(name).getCommandSpec());
     }
     JsonFields.all().forEach(field -> all.lines.add("json " + field));

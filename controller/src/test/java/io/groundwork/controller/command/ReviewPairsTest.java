@@ -223,7 +223,7 @@ class ReviewPairsTest {
 
   @Test
   void everyCommandOfTheProgramHasItsRowsOrChangesNoCluster() {
-    assertThat(CommandLineFactory.NAMES)
+    assertThat(CommandNames.NAMES)
         .allMatch(name -> CHANGING.contains(name) != CHANGING_NO_CLUSTER.contains(name));
   }
 

@@ -1,15 +1,14 @@
 package io.groundwork.controller.lab;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,22 +30,33 @@ class RightClusterIT {
             .toArray(String[]::new));
   }
 
-private List<String> brokerProcesses() {
+  private List<String> brokerProcesses() {
     return UnitHistory.processes(lab, "kafka.service", Lab.NODES);
   }
-
 
   @Test
   @Tag(Suite.CI)
   void anotherClustersInventoryStopsAndDeletesNothing(@TempDir Path directory) throws Exception {
     List<String> before = brokerProcesses();
     String name = lab.kafka4Inventory().get("/cluster");
-    try (TopicClients clients = new TopicClients(Map.of("bootstrap.servers", String.join(",", lab.brokers())))) {
+    try (TopicClients clients =
+        new TopicClients(Map.of("bootstrap.servers", String.join(",", lab.brokers())))) {
       clients.write(LabState.TOPIC, 300, Duration.ZERO);
 
-      assertThat(run(misledBySsh(directory.resolve("config")), "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
+      assertThat(
+              run(
+                      misledBySsh(directory.resolve("config")),
+                      "reset",
+                      "--delete-data",
+                      "staging",
+                      "--yes")
+                  .expectExit(3)
+                  .text())
           .contains("address-here", "of the cluster " + name);
-      assertThat(run(staging().set("/components/kafka/log_dirs", "[/var/lib/staging]"), "stop").expectExit(3).text())
+      assertThat(
+              run(staging().set("/components/kafka/log_dirs", "[/var/lib/staging]"), "stop")
+                  .expectExit(3)
+                  .text())
           .contains("belongs to the cluster " + name);
       assertThat(run(staging(), "reset", "--delete-data", "staging", "--yes").expectExit(3).text())
           .contains("only under the recorded name");

@@ -4,12 +4,10 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.controller.command.init.NamedHosts;
-import io.groundwork.controller.command.init.NamedHosts.NamedHost;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
@@ -19,8 +17,10 @@ import io.groundwork.controller.preflight.VulnerabilityCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.NamedHost;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
@@ -104,14 +104,14 @@ public record AdoptOperation(
             named.hosts().stream()
                 .map(host -> context.executor().start(() -> survey(context, reached, host)))
                 .toList());
-    Review review = new Review(events);
+    AdoptionFindings findings = new AdoptionFindings(events);
     InventoryDraft draft =
-        new Adoption(context.sessionPool(), archives, files, review)
+        new Adoption(context.sessionPool(), archives, files, findings)
             .describe(FormerHost.withOwnNames(hosts), isSharedAccepted);
     context.cancellation().throwIfCancelled();
     files.write(draft.text(named.ssh(), sudo, files.cluster()));
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
-    review.reportWarnings();
+    findings.reportWarnings();
     boolean isValid = validate(context.runInputs().components().values(), events);
     files
         .nextSteps(isValid, sudo)

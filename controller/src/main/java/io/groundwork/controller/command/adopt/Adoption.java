@@ -5,8 +5,8 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,13 +19,14 @@ final class Adoption {
   private final Questions questions;
   private final StarterArchives archives;
   private final OutputFiles files;
-  private final Review review;
+  private final AdoptionFindings findings;
 
-  Adoption(NodeQueries queries, StarterArchives archives, OutputFiles files, Review review) {
-    this.questions = new Questions(queries, review);
+  Adoption(
+      NodeQueries queries, StarterArchives archives, OutputFiles files, AdoptionFindings findings) {
+    this.questions = new Questions(queries, findings);
     this.archives = archives;
     this.files = files;
-    this.review = review;
+    this.findings = findings;
   }
 
   /**
@@ -35,20 +36,20 @@ final class Adoption {
    */
   InventoryDraft describe(List<FormerHost> hosts, boolean isSharedAccepted) {
     FormerCluster cluster = FormerCluster.of(hosts);
-    cluster.all().forEach(member -> review.describe(member, member.description()));
-    new ProcessRefusals(review).check(cluster);
-    review.endIfRefused();
+    cluster.all().forEach(member -> findings.describe(member, member.description()));
+    new ProcessRefusals(findings).check(cluster);
+    findings.endIfRefused();
 
-    new SingleCluster(cluster, review).check();
-    review.endIfRefused();
-    Membership membership = new Membership(cluster, questions, review);
+    new SingleCluster(cluster, findings).check();
+    findings.endIfRefused();
+    Membership membership = new Membership(cluster, questions, findings);
     membership.checkMetadataStore();
-    review.endIfRefused();
+    findings.endIfRefused();
     BrokerReports reports = BrokerReports.read(cluster, questions, membership);
     membership.checkIdleHosts();
-    new SharedEnsemble(cluster, questions, review).check(isSharedAccepted);
-    EditedFiles.check(cluster, reports, review);
-    review.endIfRefused();
+    new SharedEnsemble(cluster, questions, findings).check(isSharedAccepted);
+    EditedFiles.check(cluster, reports, findings);
+    findings.endIfRefused();
 
     InventoryDraft draft = new InventoryDraft(cluster);
     try {
@@ -59,8 +60,8 @@ final class Adoption {
       throw new InvalidInputException(
           "--archives", "a tarball cannot be read: " + e, "Replace it, or give another folder.");
     }
-    new Dangers(review).check(cluster);
-    review.endIfRefused();
+    new Dangers(findings).check(cluster);
+    findings.endIfRefused();
     return draft;
   }
 
@@ -92,7 +93,7 @@ final class Adoption {
     }
     FoundMember first = cluster.brokers().get(0);
     Version version = first.version();
-    PluginJars plugins = new PluginJars(questions, files, review);
+    PluginJars plugins = new PluginJars(questions, files, findings);
     String scala = scala(first, version, !PluginJars.classes(first).isEmpty());
     draft.archive(Broker.NAME, archives.kafka(scala, version));
     for (FoundMember broker : cluster.brokers()) {
@@ -103,11 +104,11 @@ final class Adoption {
     for (FoundMember controller : cluster.controllers()) {
       draft.add(controller, reader(cluster, controller).controller(reports));
     }
-    draft.topics(new TopicLines(cluster, reports, review).lines());
+    draft.topics(new TopicLines(cluster, reports, findings).lines());
   }
 
   private SettingsReader reader(FormerCluster cluster, FoundMember member) {
-    return new SettingsReader(cluster, member, questions, files, review);
+    return new SettingsReader(cluster, member, questions, files, findings);
   }
 
   /**

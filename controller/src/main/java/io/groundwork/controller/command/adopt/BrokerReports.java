@@ -42,7 +42,7 @@ record BrokerReports(
     Map<Integer, String> registered =
         cluster.isKraft() ? registry(cluster, questions) : znodes(cluster, questions);
     membership.checkRegistered(registered);
-    questions.review().endIfRefused();
+    questions.findings().endIfRefused();
     SortedMap<String, TopicState> topics = topics(cluster, questions);
     membership.checkAssigned(
         topics.values().stream()
@@ -51,7 +51,7 @@ record BrokerReports(
             .distinct()
             .sorted()
             .toList());
-    questions.review().endIfRefused();
+    questions.findings().endIfRefused();
     return new BrokerReports(
         registered, settings(cluster, questions), topics, voters(cluster, questions));
   }
@@ -107,13 +107,13 @@ record BrokerReports(
           .forEach((id, endpoints) -> registered.put(id, host(endpoints, reached)));
     } catch (UnreadableException e) {
       questions
-          .review()
+          .findings()
           .refuse(
               null,
               "the list of brokers cannot be read",
               e.why(),
               "Restart the broker of that znode.");
-      questions.review().endIfRefused();
+      questions.findings().endIfRefused();
     }
     return registered;
   }
@@ -138,7 +138,7 @@ record BrokerReports(
       Answer.Failure failure = answer.failures().get(broker.id());
       if (failure != null) {
         questions
-            .review()
+            .findings()
             .refuse(
                 broker.host(),
                 "the settings of " + broker + " cannot be read",
@@ -148,7 +148,7 @@ record BrokerReports(
                     : "Wait until it serves, and run adopt again.");
       }
     }
-    questions.review().endIfRefused();
+    questions.findings().endIfRefused();
     return answer.byNode();
   }
 

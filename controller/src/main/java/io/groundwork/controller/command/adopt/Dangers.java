@@ -6,7 +6,7 @@ import io.groundwork.agent.former.Invocation;
 import io.groundwork.controller.report.Format;
 
 /** Warns of what endangers a cluster as it runs now, or its take-over. */
-record Dangers(Review review) {
+record Dangers(AdoptionFindings findings) {
 
   void check(FormerCluster cluster) {
     for (FoundMember member : cluster.all()) {
@@ -16,7 +16,7 @@ record Dangers(Review review) {
       checkProperties(member);
     }
     if (cluster.zookeepers().size() == 1 || cluster.zookeepers().size() == 2) {
-      review.warn(
+      findings.warn(
           null,
           "zookeeper-outage",
           "ZooKeeper has only " + Format.count(cluster.zookeepers().size(), "member"),
@@ -30,7 +30,7 @@ record Dangers(Review review) {
 
   private void checkUnusedZooKeeper(FormerHost host) {
     if (host.found().processes().stream().anyMatch(p -> p.kind() == FormerProcess.Kind.ZOOKEEPER)) {
-      review.warn(
+      findings.warn(
           host,
           "unused-zookeeper",
           "ZooKeeper runs here, but the brokers do not use it",
@@ -43,7 +43,7 @@ record Dangers(Review review) {
     String home = member.process().software().home();
     String path = data.realPath();
     if (data.isPrivate()) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "data in a private directory",
           "only "
@@ -56,7 +56,7 @@ record Dangers(Review review) {
     } else if (path.startsWith(home + "/")
         || path.startsWith("/var/log/")
         || !data.otherEntries().isEmpty()) {
-      review.warn(
+      findings.warn(
           member.host(),
           "data-place",
           "the data in "
@@ -79,7 +79,7 @@ record Dangers(Review review) {
     if (port != null
         && "false".equals(invocation.systemProperty(JavaSettings.JMX + ".authenticate"))
         && (host == null || !host.matches("localhost|127\\..*|::1"))) {
-      review.warn(
+      findings.warn(
           member.host(),
           "jmx",
           "JMX is open on port " + port + " without a login",
@@ -92,7 +92,7 @@ record Dangers(Review review) {
   private void checkManagers(FoundMember member) {
     FormerStarter.Parent parent = member.process().starter(FormerStarter.Parent.class);
     if (parent != null) {
-      review.warn(
+      findings.warn(
           member.host(),
           "starter",
           parent.description() + " restarts " + member.product() + ", so install will refuse",
@@ -101,7 +101,7 @@ record Dangers(Review review) {
     }
     for (FormerStarter starter : member.process().starters()) {
       if (starter instanceof FormerStarter.Manager manager) {
-        review.warn(
+        findings.warn(
             member.host(),
             "starter",
             manager.description() + " manages " + member.product(),
@@ -117,7 +117,7 @@ record Dangers(Review review) {
 
   private void checkProperties(FoundMember member) {
     if ("false".equalsIgnoreCase(member.properties().get("log.cleaner.enable"))) {
-      review.warn(
+      findings.warn(
           member.host(),
           "property",
           "log.cleaner.enable is false",
@@ -126,7 +126,7 @@ record Dangers(Review review) {
     }
     if (member.isZooKeeper()
         && member.properties().getOrDefault("autopurge.purgeInterval", "0").equals("0")) {
-      review.warn(
+      findings.warn(
           member.host(),
           "property",
           "ZooKeeper never deletes old snapshots and logs",

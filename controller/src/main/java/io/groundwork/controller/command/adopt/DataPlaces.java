@@ -60,7 +60,8 @@ final class DataPlaces {
    *
    * @param key of the inventory's line, which gets a comment if they move
    */
-  List<String> of(String property, String key, ServiceSettings settings, Review review) {
+  List<String> of(
+      String property, String key, ServiceSettings settings, AdoptionFindings findings) {
     List<String> wanted = new ArrayList<>();
     for (Data data : member.process().data()) {
       if (!data.property().equals(property)) {
@@ -75,7 +76,7 @@ final class DataPlaces {
       wanted.add(place);
       settings.comments.merge(
           key, "install moves " + data.realPath() + " here", (one, other) -> one + "; " + other);
-      review.warn(
+      findings.warn(
           member.host(),
           "data-place",
           (member.component().equals(Controllers.NAME)

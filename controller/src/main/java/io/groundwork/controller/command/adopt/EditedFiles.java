@@ -19,7 +19,7 @@ final class EditedFiles {
 
   private EditedFiles() {}
 
-  static void check(FormerCluster cluster, BrokerReports reports, Review review) {
+  static void check(FormerCluster cluster, BrokerReports reports, AdoptionFindings findings) {
     for (FoundMember member : cluster.all()) {
       boolean isNewer = member.process().isEditedSinceStart();
       List<String> differences =
@@ -27,7 +27,7 @@ final class EditedFiles {
               ? differences(member, reports.of(member), isNewer)
               : List.of();
       if (isNewer || !differences.isEmpty()) {
-        review.refuse(
+        findings.refuse(
             member.host(),
             "file edited after the start",
             member.process().configuration().path()

@@ -2,8 +2,8 @@ package io.groundwork.controller.command.adopt;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.FormerProcesses;
-import io.groundwork.controller.command.init.NamedHosts.NamedHost;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.inventory.NamedHost;
 import io.groundwork.inventory.value.AddressSyntax;
 import java.util.List;
 import java.util.Locale;

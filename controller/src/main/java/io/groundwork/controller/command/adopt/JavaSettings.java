@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Turns the options of a JVM into {@code heap} and {@code jvm_options}. */
-record JavaSettings(FoundMember member, DataPlaces places, Review review) {
+record JavaSettings(FoundMember member, DataPlaces places, AdoptionFindings findings) {
   static final String JMX = "com.sun.management.jmxremote";
 
   private static final long MIB = 1 << 20;
@@ -169,7 +169,7 @@ record JavaSettings(FoundMember member, DataPlaces places, Review review) {
     } else if (option.startsWith("-Dzookeeper.ssl.") && member.version().atLeast("2.5")) {
       properties.putIfAbsent(parts[0].substring(2).toLowerCase(Locale.ROOT), value);
     } else {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "password on the command line",
           member + " has the option " + parts[0] + ", which every user of the machine can read",

@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
  * in force. Nothing is corrected: a misspelt line has no effect today, and must get none.
  */
 record KafkaLines(
-    FormerCluster cluster, FoundMember member, ServiceSettings settings, Review review) {
+    FormerCluster cluster,
+    FoundMember member,
+    ServiceSettings settings,
+    AdoptionFindings findings) {
   /** Groundwork derives them from settings, or reads them from the running process. */
   private static final Set<String> DERIVED =
       Set.of(
@@ -43,7 +46,7 @@ record KafkaLines(
 
   Map<String, String> ofBroker(BrokerReports reports) {
     StoredValues stored = StoredValues.of(member, reports);
-    stored.report(settings, review);
+    stored.report(settings, findings);
     Map<String, String> lines = stored.inForce();
     pinAdvertisedName(lines, reports.registered().getOrDefault(member.id(), ""));
     pinVoterName(lines, reports);
@@ -101,7 +104,7 @@ record KafkaLines(
   }
 
   private boolean isLeftOut(String name, String value) {
-    String shown = name + "=" + (OutputFiles.isSecret(name, value) ? "..." : value);
+    String shown = name + "=" + (InventoryFiles.isSecret(name, value) ? "..." : value);
     if (name.endsWith("replication.factor")
         && value.matches("\\+?[0-9]{1,9}")
         && Integer.parseInt(value) > cluster.brokers().size()) {
@@ -111,8 +114,8 @@ record KafkaLines(
     if (!KafkaProperties.isRead(name, member.version())) {
       return isLeftOutAsUnknown(name, value, shown);
     }
-    if (value.matches("(?s).*\\s#.*") && !OutputFiles.isSecret(name, value)) {
-      review.warn(
+    if (value.matches("(?s).*\\s#.*") && !InventoryFiles.isSecret(name, value)) {
+      findings.warn(
           member.host(),
           "property",
           "the comment is part of the value: " + shown,
@@ -131,7 +134,7 @@ record KafkaLines(
     String advice = Objects.requireNonNullElse(problem.hint(), "remove it");
     String hint = advice.contains(" ") ? advice : "did you mean " + advice + "?";
     settings.remarks.add("Left out, because Kafka ignores it: " + shown + " (" + hint + ")");
-    review.warn(
+    findings.warn(
         member.host(),
         "property",
         problem.message() + " (" + hint + ")",

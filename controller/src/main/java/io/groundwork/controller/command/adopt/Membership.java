@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Checks that the processes are one whole cluster. Cluster ids do not prove that, because some
  * playbooks give every cluster the same one; so members and addresses are compared, too.
  */
-record Membership(FormerCluster cluster, Questions questions, Review review) {
+record Membership(FormerCluster cluster, Questions questions, AdoptionFindings findings) {
 
   /** Checks that all ZooKeeper members or controllers were found, and serve. */
   void checkMetadataStore() {
@@ -27,14 +27,14 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
           cluster.kafka().stream().filter(m -> m.process().isController()).toList();
       checkPeers("controller", voters, cluster.kafka().stream().map(this::voters).toList());
       if (voters.isEmpty() || cluster.brokers().isEmpty()) {
-        review.refuseHosts(
+        findings.refuseHosts(
             null,
             "member missing",
             "no " + (voters.isEmpty() ? "controller" : "broker") + " runs on these machines",
             "Give all machines of the cluster, and start what is stopped.");
       }
     } else if (cluster.zookeepers().isEmpty()) {
-      review.refuseHosts(
+      findings.refuseHosts(
           null,
           "member missing",
           "the brokers use ZooKeeper at "
@@ -67,12 +67,12 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
             .map(member -> FormerMemberSettings.of(member.process()).servers())
             .toList();
     if (members.size() > 1 && lists.stream().anyMatch(Map::isEmpty)) {
-      review.refuseHosts(
+      findings.refuseHosts(
           null, TWO, "a standalone ZooKeeper runs beside other members", ONE_CLUSTER);
       return;
     }
     checkPeers("ZooKeeper member", members, lists);
-    review.endIfRefused();
+    findings.endIfRefused();
     for (FoundMember member : members) {
       ServiceAddress at = cluster.clientAddress(member);
       SrvrReply reply =
@@ -94,7 +94,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
     SortedMap<Integer, String> all = new TreeMap<>();
     for (SortedMap<Integer, String> list : lists) {
       if (!list.isEmpty() && !all.isEmpty() && !isSameList(all, list)) {
-        review.refuseHosts(
+        findings.refuseHosts(
             null, TWO, "the lists of " + kind + "s differ: " + all + " and " + list, ONE_CLUSTER);
         return;
       }
@@ -128,7 +128,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
           FormerHost host =
               cluster.hosts().stream().filter(h -> h.isAt(address)).findFirst().orElse(null);
           if (host == null) {
-            review.refuseHosts(
+            findings.refuseHosts(
                 null,
                 "member missing",
                 kind + " " + id + " at " + address + " is not among the hosts",
@@ -156,7 +156,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
       } else if (!maybeSame(at, own)
           && !broker.host().isAt(at)
           && !broker.process().isEditedSinceStart()) {
-        review.refuseHosts(
+        findings.refuseHosts(
             broker.host(),
             TWO,
             "the cluster's " + broker + " is at " + at + ", not at " + own,
@@ -169,7 +169,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
   void checkAssigned(Collection<Integer> assigned) {
     for (int id : assigned) {
       if (cluster.brokers().stream().noneMatch(broker -> broker.id() == id)) {
-        review.refuse(
+        findings.refuse(
             null,
             "member down",
             "broker " + id + " has partitions, but does not run",
@@ -183,7 +183,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
   void checkIdleHosts() {
     for (FormerHost host : cluster.hosts()) {
       if (cluster.on(host).isEmpty()) {
-        review.refuseHosts(
+        findings.refuseHosts(
             host,
             "no member",
             "no process of this cluster runs here",
@@ -193,7 +193,7 @@ record Membership(FormerCluster cluster, Questions questions, Review review) {
   }
 
   private void refuseDown(FormerHost host, String why) {
-    review.refuse(
+    findings.refuse(
         host,
         "member down",
         why,

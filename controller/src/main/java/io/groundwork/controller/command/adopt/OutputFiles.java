@@ -2,7 +2,6 @@ package io.groundwork.controller.command.adopt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
@@ -16,19 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The inventory and the folders beside it, with its passwords and plug-ins. They are collected
  * first and written together, and no existing file is replaced.
  */
-public final class OutputFiles {
-  /** Names about secrets whose values are none: delegation.token.max.lifetime.ms. */
-  private static final Pattern ABOUT_SECRETS =
-      Pattern.compile(
-          ".*\\.(ms|seconds|iterations|length|algorithm|class|url|location|file|path)|.*Path");
-
-  private static final Pattern URL_PASSWORD = Pattern.compile("://[^\\s/:@]*:[^\\s/@]+@");
+public final class OutputFiles implements InventoryFiles {
 
   private final Path inventory;
   private final String stem;
@@ -83,17 +75,9 @@ public final class OutputFiles {
         : "adopted";
   }
 
-  /** A reference to one of Kafka's config providers is no secret. */
-  static boolean isSecret(String name, String value) {
-    boolean byName =
-        name.endsWith(".superDigest")
-            || (SecretWords.isNameOfSecret(name) && !ABOUT_SECRETS.matcher(name).matches());
-    return (byName || URL_PASSWORD.matcher(value).find()) && !value.matches("(\\$\\{[^}]*})?");
-  }
-
-  /** Returns a property's value for the inventory: for a secret, the reference to its file. */
-  String value(String host, String name, String value) {
-    if (!isSecret(name, value)) {
+  @Override
+  public String value(String host, String name, String value) {
+    if (!InventoryFiles.isSecret(name, value)) {
       return value.replace("${", "$${");
     }
     List<String> names = List.of(KafkaProperties.withoutListener(name), name, host + "." + name);
@@ -104,8 +88,8 @@ public final class OutputFiles {
         + "}";
   }
 
-  /** Returns the path of a jar for the inventory. */
-  String plugin(String host, String name, byte[] content) {
+  @Override
+  public String plugin(String host, String name, byte[] content) {
     return pluginsFolder() + "/" + add(plugins, List.of(name, host + "-" + name), content);
   }
 

@@ -39,14 +39,14 @@ final class PluginJars {
       Pattern.compile("(kafka|org\\.apache\\.(kafka|zookeeper)|com\\.sun)\\..*");
 
   private final Questions questions;
-  private final OutputFiles files;
-  private final Review review;
+  private final InventoryFiles files;
+  private final AdoptionFindings findings;
   private @Nullable Set<String> inTarball;
 
-  PluginJars(Questions questions, OutputFiles files, Review review) {
+  PluginJars(Questions questions, InventoryFiles files, AdoptionFindings findings) {
     this.questions = questions;
     this.files = files;
-    this.review = review;
+    this.findings = findings;
   }
 
   /** Returns the classes that a broker loads and that are not Kafka's. */
@@ -88,7 +88,7 @@ final class PluginJars {
       jars.addAll(broker.process().software().jars());
       jars.removeIf(jar -> apaches.contains(name(jar)));
     } else {
-      review.warn(
+      findings.warn(
           broker.host(),
           "plug-ins",
           "only the jars with " + Format.shortList(classes) + " were copied from Kafka's directory",

@@ -9,13 +9,13 @@ import io.groundwork.controller.component.zookeeper.FormerMemberSettings;
 import io.groundwork.controller.report.Refusal;
 
 /** Refuses processes that Groundwork's cannot replace, each with the steps to take. */
-record ProcessRefusals(Review review) {
+record ProcessRefusals(AdoptionFindings findings) {
   private static final String AGAIN = " Then run adopt again.";
 
   void check(FormerCluster cluster) {
     cluster.hosts().forEach(this::checkHost);
     if (cluster.all().isEmpty() && cluster.hosts().stream().allMatch(ProcessRefusals::isBare)) {
-      review.refuseHosts(
+      findings.refuseHosts(
           null,
           "no cluster",
           "neither Kafka nor ZooKeeper runs on these machines",
@@ -39,13 +39,13 @@ record ProcessRefusals(Review review) {
   private void checkHost(FormerHost host) {
     FormerProcesses found = host.found();
     if (!found.ownUnits().isEmpty()) {
-      review.refuseHosts(
+      findings.refuseHosts(
           host,
           "already managed",
           "Groundwork has started " + String.join(" and ", found.ownUnits()),
           "Go on with the inventory that you have: 'groundwork install' also continues a take-over.");
     } else if (found.processes().isEmpty() && !found.contained().isEmpty()) {
-      review.refuse(
+      findings.refuse(
           host,
           "runs in a container",
           "process " + found.contained().get(0) + " has another root directory than the machine",
@@ -57,7 +57,7 @@ record ProcessRefusals(Review review) {
   private boolean hasApacheVersion(FoundMember member) {
     String version = member.process().software().version();
     if (version == null) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "unknown version",
           "the class path of process "
@@ -66,7 +66,7 @@ record ProcessRefusals(Review review) {
               + member.product(),
           "Restart it from an installation that is complete." + AGAIN);
     } else if (version.endsWith("-ce")) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "commercial build",
           "confluent-server "
@@ -77,7 +77,7 @@ record ProcessRefusals(Review review) {
     } else if (version.startsWith("0.")) {
       refuseOldKafka(member, version);
     } else if (!version.matches(FoundMember.RELEASE)) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "commercial build",
           member.product()
@@ -96,7 +96,7 @@ record ProcessRefusals(Review review) {
   private boolean hasFile(FoundMember member) {
     FormerProcess.Configuration configuration = member.process().configuration();
     if (configuration.modifiedMillis() == 0) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "configuration missing",
           "process "
@@ -111,7 +111,7 @@ record ProcessRefusals(Review review) {
 
   private void checkZooKeeper(FoundMember member) {
     if (!member.version().atLeast("3.5")) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "too old",
           "ZooKeeper " + member.version() + " cannot be taken over; the oldest is 3.5",
@@ -121,7 +121,7 @@ record ProcessRefusals(Review review) {
       return;
     }
     for (Refusal refusal : FormerMemberSettings.of(member.process()).refusals()) {
-      review.refuse(member.host(), refusal.what(), refusal.why(), refusal.next());
+      findings.refuse(member.host(), refusal.what(), refusal.why(), refusal.next());
     }
   }
 
@@ -131,12 +131,12 @@ record ProcessRefusals(Review review) {
     if (!member.version().atLeast("2.4")) {
       refuseOldKafka(member, member.version().text());
     } else if (unsupported != null) {
-      review.refuse(
+      findings.refuse(
           member.host(), "unknown version", unsupported.message(), "Use a newer Groundwork.");
     } else if (ofKraft != null) {
-      review.refuse(member.host(), ofKraft.what(), ofKraft.why(), ofKraft.next() + AGAIN);
+      findings.refuse(member.host(), ofKraft.what(), ofKraft.why(), ofKraft.next() + AGAIN);
     } else if (Boolean.parseBoolean(member.properties().get(RunningProcess.MIGRATION))) {
-      review.refuse(
+      findings.refuse(
           member.host(),
           "migration in progress",
           member + " has " + RunningProcess.MIGRATION + "=true",
@@ -152,7 +152,7 @@ record ProcessRefusals(Review review) {
       refusal = "its file does not advertise the listener " + broker.listeners().reached();
     }
     if (refusal != null) {
-      review.refuse(
+      findings.refuse(
           broker.host(),
           "no way to ask the broker",
           refusal,
@@ -163,7 +163,7 @@ record ProcessRefusals(Review review) {
   }
 
   private void refuseOldKafka(FoundMember member, String version) {
-    review.refuse(
+    findings.refuse(
         member.host(),
         "too old",
         "Kafka " + version + " cannot be taken over; the oldest is 2.4",

@@ -5,11 +5,11 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.Map;
 
 /** Asks the machines what the inventory cannot be written without. */
-record Questions(NodeQueries queries, Review review) {
+record Questions(NodeQueries queries, AdoptionFindings findings) {
   static final int MILLIS = 30_000;
 
   Answer ask(FormerHost host, NodeQuery.ReadOnly query) {
@@ -43,7 +43,7 @@ record Questions(NodeQueries queries, Review review) {
     if (type.isInstance(answer)) {
       return type.cast(answer);
     }
-    review.refuse(
+    findings.refuse(
         host,
         subject + " cannot be read",
         Verdict.closed(answer).why(),

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 final class SettingsReader {
   private final FormerCluster cluster;
   private final FoundMember member;
-  private final OutputFiles files;
-  private final Review review;
+  private final InventoryFiles files;
+  private final AdoptionFindings findings;
   private final ServiceSettings settings = new ServiceSettings();
   private final DataPlaces places;
 
@@ -23,12 +23,12 @@ final class SettingsReader {
       FormerCluster cluster,
       FoundMember member,
       Questions questions,
-      OutputFiles files,
-      Review review) {
+      InventoryFiles files,
+      AdoptionFindings findings) {
     this.cluster = cluster;
     this.member = member;
     this.files = files;
-    this.review = review;
+    this.findings = findings;
     this.places = DataPlaces.read(member, questions);
     settings.set("id", member.id());
     if (hasPrivateTmp(questions)) {
@@ -49,15 +49,16 @@ final class SettingsReader {
     FormerMemberSettings found = FormerMemberSettings.of(member.process());
     Map<String, String> properties = new TreeMap<>(found.properties());
     settings.set("adopted", true);
-    new JavaSettings(member, places, review).addTo(settings, "512m", properties);
+    new JavaSettings(member, places, findings).addTo(settings, "512m", properties);
     settings.setUnless(2181, "client_port", found.clientPort());
     settings.setUnless(2888, "peer_port", Objects.requireNonNullElse(found.peerPort(), 2888));
     settings.setUnless(
         3888, "election_port", Objects.requireNonNullElse(found.electionPort(), 3888));
-    List<String> data = places.of("dataDir", "data_dir", settings, review);
+    List<String> data = places.of("dataDir", "data_dir", settings, findings);
     settings.set("data_dir", data.get(0));
     if (properties.containsKey("dataLogDir")) {
-      properties.put("dataLogDir", places.of("dataLogDir", "dataLogDir", settings, review).get(0));
+      properties.put(
+          "dataLogDir", places.of("dataLogDir", "dataLogDir", settings, findings).get(0));
     }
     if (cluster.zookeepers().size() < 3) {
       settings.set(
@@ -67,7 +68,7 @@ final class SettingsReader {
     }
     for (String note : found.notes()) {
       settings.remarks.add(note);
-      review.warn(
+      findings.warn(
           member.host(),
           "property",
           note,
@@ -79,18 +80,18 @@ final class SettingsReader {
 
   ServiceSettings broker(BrokerReports reports) {
     Map<String, String> properties =
-        new KafkaLines(cluster, member, settings, review).ofBroker(reports);
+        new KafkaLines(cluster, member, settings, findings).ofBroker(reports);
     settings.set("adopted", true);
     if (member.isKraft()) {
       member.kraft().brokerSettings().forEach(settings::set);
     } else {
       settings.setUnless("/kafka", "chroot", member.chroot().isEmpty() ? "/" : member.chroot());
     }
-    new JavaSettings(member, places, review).addTo(settings, "1g", properties);
-    settings.set("log_dirs", places.of("log.dirs", "log_dirs", settings, review));
+    new JavaSettings(member, places, findings).addTo(settings, "1g", properties);
+    settings.set("log_dirs", places.of("log.dirs", "log_dirs", settings, findings));
     if (properties.containsKey(RunningProcess.METADATA_DIR)) {
       String key = RunningProcess.METADATA_DIR;
-      properties.put(key, places.of(key, key, settings, review).get(0));
+      properties.put(key, places.of(key, key, settings, findings).get(0));
     }
     String rack = properties.remove(KafkaSettings.RACK);
     if (rack != null && !rack.isEmpty()) {
@@ -102,11 +103,11 @@ final class SettingsReader {
   /** A controller has only the directory with the metadata. */
   ServiceSettings controller(BrokerReports reports) {
     Map<String, String> properties =
-        new KafkaLines(cluster, member, settings, review).ofController(reports);
+        new KafkaLines(cluster, member, settings, findings).ofController(reports);
     settings.setUnless(9093, "port", member.kraft().controllerPort());
-    new JavaSettings(member, places, review).addTo(settings, "512m", properties);
+    new JavaSettings(member, places, findings).addTo(settings, "512m", properties);
     String property = member.kraft().metadataDirectory().property();
-    settings.set("data_dir", places.of(property, "data_dir", settings, review).get(0));
+    settings.set("data_dir", places.of(property, "data_dir", settings, findings).get(0));
     return with(properties);
   }
 

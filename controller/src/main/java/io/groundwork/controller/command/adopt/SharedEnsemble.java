@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds out whether other programs than the brokers use the ZooKeeper ensemble. */
-record SharedEnsemble(FormerCluster cluster, Questions questions, Review review) {
+record SharedEnsemble(FormerCluster cluster, Questions questions, AdoptionFindings findings) {
   private static final String CHECK = "shared-zookeeper";
   private static final String CONSEQUENCE =
       "with the brokers' ensemble, Groundwork would restart, upgrade and in the end retire theirs";
@@ -31,14 +31,14 @@ record SharedEnsemble(FormerCluster cluster, Questions questions, Review review)
             + (znodes.isEmpty() || clients.isEmpty() ? "" : "; and ")
             + connected;
     if (!znodes.isEmpty() && !isAccepted) {
-      review.refuse(
+      findings.refuse(
           null,
           "shared ensemble",
           seen + "; " + CONSEQUENCE,
           "Move the other programs to an ensemble of their own, and delete their znodes. Or take"
               + " it over for all of them: add --shared-zookeeper.");
     } else if (!znodes.isEmpty() || !clients.isEmpty()) {
-      review.warn(
+      findings.warn(
           null,
           CHECK,
           seen,
@@ -59,7 +59,7 @@ record SharedEnsemble(FormerCluster cluster, Questions questions, Review review)
     if (answer instanceof Answer.Text others) {
       return others.text().isEmpty() ? List.of() : List.of(others.text().split(",", -1));
     }
-    review.warn(
+    findings.warn(
         null,
         CHECK,
         "it is unknown whether others keep data in ZooKeeper: " + Verdict.closed(answer).why(),

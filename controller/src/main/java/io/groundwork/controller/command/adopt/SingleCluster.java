@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the processes belong to one cluster, by what their files and disks say. */
-record SingleCluster(FormerCluster cluster, Review review) {
+record SingleCluster(FormerCluster cluster, AdoptionFindings findings) {
   static final String TWO = "two clusters";
   static final String ONE_CLUSTER = "Give only the machines of one cluster.";
 
@@ -19,7 +19,7 @@ record SingleCluster(FormerCluster cluster, Review review) {
         List.of(cluster.zookeepers(), cluster.brokers(), cluster.controllers())) {
       checkOnePerHost(same);
     }
-    review.endIfRefused();
+    findings.endIfRefused();
     requireSame(
         cluster.kafka(), "keep their metadata in", m -> m.isKraft() ? "controllers" : "ZooKeeper");
     requireSame(cluster.kafka(), "have the cluster id", FoundMember::clusterId);
@@ -38,7 +38,7 @@ record SingleCluster(FormerCluster cluster, Review review) {
       if (other != null) {
         boolean isSame =
             other.clusterId() != null && Objects.equals(other.clusterId(), member.clusterId());
-        review.refuseHosts(
+        findings.refuseHosts(
             member.host(),
             isSame ? "two members on one machine" : TWO,
             "%s (%s) and %s (%s) run on the same machine"
@@ -58,14 +58,14 @@ record SingleCluster(FormerCluster cluster, Review review) {
       List<FoundMember> members, String what, Function<FoundMember, @Nullable String> of) {
     Map<String, String> hosts = hostsBy(members, of);
     if (hosts.size() > 1) {
-      review.refuseHosts(null, TWO, "the members " + what + " " + listed(hosts), ONE_CLUSTER);
+      findings.refuseHosts(null, TWO, "the members " + what + " " + listed(hosts), ONE_CLUSTER);
     }
   }
 
   private void checkVersions(List<FoundMember> members) {
     Map<String, String> hosts = hostsBy(members, member -> member.version().text());
     if (hosts.size() > 1) {
-      review.refuse(
+      findings.refuse(
           null,
           "different versions",
           members.get(0).product() + " has the version " + listed(hosts),
@@ -96,13 +96,13 @@ record SingleCluster(FormerCluster cluster, Review review) {
     for (FoundMember member : members) {
       FoundMember other = byId.putIfAbsent(member.id(), member);
       if (member.id() < 0) {
-        review.refuse(
+        findings.refuse(
             member.host(),
             "member down",
             "the broker has no id yet",
             "Wait until it serves, and run adopt again.");
       } else if (other != null) {
-        review.refuseHosts(
+        findings.refuseHosts(
             member.host(),
             TWO,
             member + " has the same id as " + other + " on " + other.host().name(),

@@ -55,8 +55,8 @@ record StoredValues(FoundMember broker, List<Setting> stored) {
   }
 
   /** Explains them in the inventory, and warns of each that overrides the file. */
-  void report(ServiceSettings settings, Review review) {
-    overriding().forEach(each -> report(each, settings, review));
+  void report(ServiceSettings settings, AdoptionFindings findings) {
+    overriding().forEach(each -> report(each, settings, findings));
     Map<String, String> lines = inForce();
     for (Setting each : stored) {
       if (!lines.containsKey(each.name())) {
@@ -69,11 +69,11 @@ record StoredValues(FoundMember broker, List<Setting> stored) {
     }
   }
 
-  private void report(OverridingValue each, ServiceSettings settings, Review review) {
+  private void report(OverridingValue each, ServiceSettings settings, AdoptionFindings findings) {
     String name = each.setting().name();
     String value = each.setting().value();
     if (value == null) {
-      review.warn(
+      findings.warn(
           broker.host(),
           "stored-setting",
           "a hidden value of " + name + " is stored in the cluster",
@@ -84,7 +84,7 @@ record StoredValues(FoundMember broker, List<Setting> stored) {
     String file = each.property() + "=" + each.wanted();
     boolean isWeaker = name.equals(MinInsyncReplicas.SETTING) && isLower(value, each.wanted());
     settings.comments.put(name, "stored in the cluster; the file had " + file);
-    review.warn(
+    findings.warn(
         each.setting().source() == Setting.Source.CLUSTER ? null : broker.host(),
         "stored-setting",
         name + "=" + value + " is in force, although the file has " + file,

@@ -23,16 +23,16 @@ final class TopicLines {
 
   private final FormerCluster cluster;
   private final BrokerReports reports;
-  private final Review review;
+  private final AdoptionFindings findings;
   private final int brokers;
   private final ServiceSettings settings = new ServiceSettings();
   private final List<String> raised = new ArrayList<>();
   private final List<String> unprotected = new ArrayList<>();
 
-  TopicLines(FormerCluster cluster, BrokerReports reports, Review review) {
+  TopicLines(FormerCluster cluster, BrokerReports reports, AdoptionFindings findings) {
     this.cluster = cluster;
     this.reports = reports;
-    this.review = review;
+    this.findings = findings;
     this.brokers = cluster.brokers().size();
   }
 
@@ -50,7 +50,7 @@ final class TopicLines {
     reports.topics().forEach(this::add);
     new TreeMap<>(TopicState.BY_REPLICATION_FACTOR).forEach(this::addIfCreatedAlone);
     if (!raised.isEmpty()) {
-      review.warn(
+      findings.warn(
           null,
           "replicas",
           "topics without a spare replica: " + Format.shortList(raised),
@@ -62,7 +62,7 @@ final class TopicLines {
           "The inventory gives them more replicas: install copies them before it stops a broker.");
     }
     if (!unprotected.isEmpty()) {
-      review.warn(
+      findings.warn(
           null,
           "replicas",
           "too few brokers for a spare replica of " + Format.shortList(unprotected),

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.NamedHost;
 import io.groundwork.inventory.tree.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param ssh the lines under {@code ssh:}
  */
 public record NamedHosts(List<String> ssh, List<NamedHost> hosts) {
-
-  /**
-   * One machine.
-   *
-   * @param name derived from what the user typed
-   * @param address null if ssh reaches it through a forwarded port, which tells no address
-   * @param login what ssh connects to: the address, or an alias
-   */
-  public record NamedHost(String name, @Nullable String address, String login) {}
 
   /**
    * Reads the arguments of a command.

@@ -10,13 +10,14 @@ import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
 import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.DrainRunner;
 import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ final class GroupReboot {
     Map<String, Facts> some = new LinkedHashMap<>(before.facts());
     some.keySet().retainAll(names);
     Map<String, Facts> facts = new LinkedHashMap<>(before.facts());
-    facts.putAll(context.refreshFacts(with(before, some)).facts());
+    facts.putAll(new Preflight(context).refreshFacts(with(before, some)).facts());
     services = new ClusterServices(context, with(before, facts));
     services.requireData(names);
   }

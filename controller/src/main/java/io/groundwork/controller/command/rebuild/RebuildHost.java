@@ -14,8 +14,7 @@ import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
-import io.groundwork.controller.engine.ChangeList;
+import io.groundwork.controller.engine.ChangeSummary;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.GateTimeout;
@@ -24,10 +23,12 @@ import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageControl;
 import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class RebuildHost {
       verifyUnchanged(plan);
       if (!options.dryRun()) {
         review.confirm(options.consent());
-        new KeyRetirement(context).lockOut(planContext);
+        new KeyRetirement(new StageControl(context)).lockOut(planContext);
       }
       return;
     }
@@ -94,14 +95,15 @@ final class RebuildHost {
         recoveries.stream().filter(r -> !serves(plan, r.component())).toList();
     healthCheck.accept(context, away);
     List<String> question = announcePendingEdits(context, planContext, host.name());
-    HostKeyRetirement keys = HostKeyRetirement.ofRebuilt(context, planContext, host);
+    HostKeyRetirement keys =
+        HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
     if (options.dryRun()) {
       plan.report(context, true);
       requireLossesAccepted(away, planContext);
       return;
     }
     review.confirm(options.consent(), question);
-    GateRunner gateRunner = context.gateRunner(plan.phaseList());
+    GateRunner gateRunner = new GateRunner(context, plan.phaseList());
     away.forEach(memberRecovery -> gateRunner.run(memberRecovery.deregistrationSteps()));
     gateRunner.requireOpen(
         away.stream()
@@ -135,9 +137,10 @@ final class RebuildHost {
     Set<String> others = new TreeSet<>(planContext.facts().keySet());
     others.remove(host);
     List<Phase> all =
-        context.phases(planContext, others, context.runInputs().components().keySet());
+        PhaseList.of(context, planContext, others, context.runInputs().components().keySet())
+            .phases();
     List<String> edits =
-        ChangeList.of(
+        ChangeSummary.of(
             new Planner(context).plan(new PhaseList(TopicPhases.leaveTopics(all)), planContext));
     if (edits.isEmpty()) {
       return List.of();
@@ -164,7 +167,8 @@ final class RebuildHost {
   /** Returns the phases of this host only. */
   private PhaseList phases(PlanContext planContext) {
     List<Phase> all =
-        context.phases(planContext, Set.of(host.name()), context.selectedComponents());
+        PhaseList.of(context, planContext, Set.of(host.name()), context.selectedComponents())
+            .phases();
     List<Phase> phases = new ArrayList<>();
     for (Phase phase : TopicPhases.leaveTopics(all)) {
       phases.add(
@@ -232,7 +236,7 @@ final class RebuildHost {
     }
     note("nothing to do: the machine was not reinstalled, or it has already been rebuilt");
     List<Gate> closed =
-        new LiveVerification(context.gateRunner(plan.phaseList()).withTimeouts(this::timeout))
+        new LiveVerification(new GateRunner(context, plan.phaseList()).withTimeouts(this::timeout))
             .checkReadOnly(plan.phaseList());
     if (!closed.isEmpty()) {
       throw new RunAbortedException("a gate is closed");

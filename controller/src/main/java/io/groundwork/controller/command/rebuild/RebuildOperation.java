@@ -5,8 +5,8 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterMembers;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.Preflight;
@@ -18,6 +18,7 @@ import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
 import io.groundwork.inventory.Host;
@@ -171,8 +172,7 @@ public final class RebuildOperation implements Operation {
 
   private void requireOthersHealthy(RunContext context, List<MemberRecovery> recoveries) {
     boolean open =
-        context
-            .gateRunner()
+        new GateRunner(context)
             .findClosedGates(
                 recoveries.stream()
                     .flatMap(memberRecovery -> memberRecovery.othersHealthyGates().stream())

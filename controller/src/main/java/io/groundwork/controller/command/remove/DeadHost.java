@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.zookeeper.DeadMemberRemoval;
 import io.groundwork.controller.component.zookeeper.ZooKeeperSettings;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.InvalidInputException;
@@ -105,7 +106,7 @@ final class DeadHost implements LeavingHost {
   public void leaveBrokers() {
     others.requireNoPartitionsOnLeavingHost(
         "its partitions were being moved", "Run this command again to move them, too.");
-    others.context().gateRunner().run(moveSteps().forgetSteps(host));
+    new GateRunner(others.context()).run(moveSteps().forgetSteps(host));
   }
 
   @Override
@@ -113,7 +114,7 @@ final class DeadHost implements LeavingHost {
     if (member != null && member.isListed()) {
       requireGone("Its partitions have been moved.");
       others.removeFromEnsemble();
-      others.context().gateRunner().requireOpen(List.of(member.removedGate()));
+      new GateRunner(others.context()).requireOpen(List.of(member.removedGate()));
     }
   }
 

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
 import io.groundwork.controller.engine.ResetPlan;
@@ -104,7 +105,7 @@ final class HostCleanup {
     PhaseList phaseList = phases(data);
     ClusterPlan plan = plan(phaseList);
     if (plan.hasDrift()) {
-      new StageRunner(context, context.gateRunner(install)).finish(plan);
+      new StageRunner(context, new GateRunner(context, install)).finish(plan);
     }
     context.cancellation().throwIfCancelled();
   }

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.session.HostReachability;
@@ -69,7 +70,7 @@ record HostGoneCheck(
   }
 
   private void pass(List<Gate> gates, String done, String next) {
-    Map<Gate, String> closed = context.gateRunner().findClosedGates(gates);
+    Map<Gate, String> closed = new GateRunner(context).findClosedGates(gates);
     if (!closed.isEmpty()) {
       String why = closed.values().stream().distinct().collect(Collectors.joining("; "));
       throw context.refuse(host.name(), "cannot be removed with --gone", why, done + " " + next);

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.StageRunner;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -124,7 +125,7 @@ final class LiveHost implements LeavingHost {
       if (!hostRemoval.runs(planContext, MemberRemoval.UNIT)) {
         apply(memberRemoval.start());
       }
-      context.gateRunner().withShortTimeouts().requireOpen(memberRemoval.allServingGates());
+      new GateRunner(context).withShortTimeouts().requireOpen(memberRemoval.allServingGates());
     }
   }
 
@@ -136,8 +137,7 @@ final class LiveHost implements LeavingHost {
         "Run this command again to move them, too.");
     stop(HostRemoval.KAFKA, PartitionMoveSteps.UNIT);
     requireStillDrained();
-    context
-        .gateRunner()
+    new GateRunner(context)
         .run(RemoveOperation.createReassignmentGates(others.planContext()).forgetSteps(host()));
   }
 
@@ -159,11 +159,11 @@ final class LiveHost implements LeavingHost {
       if (member.leads().check(context.sessionPool()) instanceof Verdict.Pass) {
         // Moving partitions can take hours, so the health of the other members is checked again
         // before their leader stops.
-        context.gateRunner().requireOpen(member.allServingGates());
+        new GateRunner(context).requireOpen(member.allServingGates());
         stop(HostRemoval.ZOOKEEPER, MemberRemoval.UNIT);
-        context.gateRunner().requireOpen(List.of(member.othersLead()));
+        new GateRunner(context).requireOpen(List.of(member.othersLead()));
         apply(member.start());
-        context.gateRunner().requireOpen(member.allServingGates());
+        new GateRunner(context).requireOpen(member.allServingGates());
       }
       others.removeFromEnsemble();
     }
@@ -204,7 +204,7 @@ final class LiveHost implements LeavingHost {
       gates.add(memberRemoval.othersLead());
       gates.add(memberRemoval.removedGate());
     }
-    context.gateRunner().requireOpen(gates);
+    new GateRunner(context).requireOpen(gates);
   }
 
   private void report(HostCleanup hostCleanup) {

@@ -6,8 +6,9 @@ import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
-import io.groundwork.controller.engine.ChangeList;
+import io.groundwork.controller.engine.ChangeSummary;
 import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
@@ -42,7 +43,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
       String text = "topics differ from the inventory; remove leaves them to the next install";
       context.note(null, HostRemoval.KAFKA, text);
     }
-    List<String> changes = ChangeList.of(plan);
+    List<String> changes = ChangeSummary.of(plan);
     changes.forEach(each -> context.note(null, "", "the removal also changes " + each));
     if (dryRun) {
       plan.report(context, true);
@@ -54,8 +55,8 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
 
   /** Takes the leaving host out of a cluster, if that can do without it. */
   void remove(MemberExit memberExit) {
-    context.gateRunner().requireOpen(memberExit.gates());
-    context.gateRunner().run(memberExit.steps());
+    new GateRunner(context).requireOpen(memberExit.gates());
+    new GateRunner(context).run(memberExit.steps());
   }
 
   /** Reports a note about the leaving host. */
@@ -72,8 +73,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   void requireNoPartitionsOnLeavingHost(String meanwhile, String next) {
     Set<Integer> stay = RemoveOperation.createReassignmentGates(planContext).hosts().keySet();
     List<Answer.Layout> seen = new ArrayList<>();
-    context
-        .gateRunner()
+    new GateRunner(context)
         .requireOpen(
             List.of(RemoveOperation.createReassignmentGates(planContext).locationGate(seen::add)));
     List<String> left =
@@ -102,7 +102,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   void finish() {
     PhaseList all = all();
     new StageRunner(context).applyIfDrifted(planContext, all.phases());
-    new LiveVerification(context.gateRunner(all))
+    new LiveVerification(new GateRunner(context, all))
         .requireOpen(all, planContext, context.hostOutcomes());
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }
@@ -117,6 +117,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
 
   private PhaseList phases(Set<String> only) {
     return new PhaseList(
-        TopicPhases.leaveTopics(context.phases(planContext, context.changeableHosts(), only)));
+        TopicPhases.leaveTopics(
+            PhaseList.of(context, planContext, context.changeableHosts(), only).phases()));
   }
 }

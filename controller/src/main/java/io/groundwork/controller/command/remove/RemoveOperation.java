@@ -6,17 +6,18 @@ import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.StageControl;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
 import java.util.List;
 import java.util.stream.Stream;
@@ -102,7 +103,8 @@ public final class RemoveOperation implements Operation {
             ? review.resume(() -> planMoves(others, leaving))
             : null;
     HostKeyRetirement keys =
-        HostKeyRetirement.ofRemoved(others, leaving.reached(), rest, leaving.host());
+        HostKeyRetirement.ofRemoved(
+            new StageControl(others), leaving.reached(), rest, leaving.host());
     List<String> changes = remaining.announce(plan, removeOptions.dryRun());
     leaving.announce(removeOptions.dryRun());
     if (removeOptions.dryRun()) {
@@ -160,7 +162,10 @@ public final class RemoveOperation implements Operation {
   private PartitionRebalance planMoves(RunContext others, LeavingHost leaving) {
     PartitionRebalance moves =
         new PartitionRebalance(
-            others, leaving.moveSteps(), removeOptions.bytesPerSecond(), removeOptions.dryRun());
+            new StageControl(others),
+            leaving.moveSteps(),
+            removeOptions.bytesPerSecond(),
+            removeOptions.dryRun());
     moves.drain(createReassignmentGates(leaving.remaining().planContext()).hosts().keySet());
     return moves;
   }

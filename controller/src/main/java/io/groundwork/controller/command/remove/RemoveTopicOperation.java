@@ -13,7 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.kafka.topics.TopicRemoval;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.Preflight;
 import io.groundwork.controller.engine.Preflight.Access;
@@ -26,6 +26,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.bind.DidYouMean;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,8 +124,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       requireUnused(context, first, measure(reader));
       context.cancellation().throwIfCancelled();
       context.hostOutcomes().markChanged(brokers.queryHost());
-      context.gateRunner().run(List.of(removal.step()));
-      context.gateRunner().requireOpen(List.of(removal.goneGate()));
+      new GateRunner(context).run(List.of(removal.step()));
+      new GateRunner(context).requireOpen(List.of(removal.goneGate()));
     }
     context.report(
         new Event.ResourceDone(

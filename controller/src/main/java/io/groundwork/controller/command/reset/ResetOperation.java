@@ -4,6 +4,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.AdoptedMember;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterPlan.Item;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
@@ -120,7 +121,7 @@ public final class ResetOperation implements Operation {
     review.confirm(
         consent, List.of(first + String.join(", ", plan.itemsByHost().keySet()) + too + "?"));
     handBack.apply(context);
-    new StageRunner(context, context.gateRunner(reset.install())).finish(plan);
+    new StageRunner(context, new GateRunner(context, reset.install())).finish(plan);
     review.recordRemoval();
   }
 

@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.PulsarTokens;
+import io.groundwork.agent.resource.ReleaseObjects;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
@@ -44,8 +45,8 @@ public final class PulsarComponent implements KubernetesWorkload {
   private static final List<String> SERVICES = List.of("zookeeper", "bookie", "broker", "proxy");
 
   /** The jobs that create the metadata, without which no broker starts. */
-  private static final HelmRelease.Initialization INITIALIZATION =
-      new HelmRelease.Initialization(
+  private static final ReleaseObjects.Initialization INITIALIZATION =
+      new ReleaseObjects.Initialization(
           "initialize",
           Stream.of("bookie-init", "pulsar-init", "pulsar-manager-init")
               .map(PulsarPods::name)

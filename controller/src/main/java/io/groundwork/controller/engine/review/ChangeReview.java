@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClockCorrect;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.PendingStages;
@@ -12,6 +11,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;

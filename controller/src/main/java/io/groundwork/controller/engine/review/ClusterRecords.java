@@ -3,18 +3,13 @@ package io.groundwork.controller.engine.review;
 import static io.groundwork.controller.engine.ClusterRecord.DIRECTORIES;
 import static io.groundwork.controller.engine.ClusterRecord.ID;
 import static io.groundwork.controller.engine.ClusterRecord.KEPT;
-import static io.groundwork.controller.engine.ClusterRecord.PORTS;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.RequiredPort;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.ClusterRecord;
 import io.groundwork.controller.engine.HostExecutor;
@@ -24,6 +19,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -90,7 +86,7 @@ final class ClusterRecords {
           record.format().refusal(),
           "Use the version that wrote it. If it is damaged, delete it: install writes it again.");
     } else if (record != null && !record.name().equals(name)) {
-      Map<String, List<String>> wanted = marks(hosts, hostName);
+      Map<String, List<String>> wanted = ClusterRecord.marksOf(context, hosts, hostName);
       List<String> differences = differences(record, wanted);
       if (!differences.isEmpty()) {
         check.error(
@@ -201,7 +197,7 @@ final class ClusterRecords {
       ClusterRecord old = ClusterRecord.of(hosts.facts(described));
       Map<String, List<String>> marks = new TreeMap<>(old == null ? Map.of() : old.marks());
       marks.keySet().removeIf(key -> selected.contains(component(key)));
-      marks(hosts, host)
+      ClusterRecord.marksOf(context, hosts, host)
           .forEach(
               (key, values) -> {
                 if (old == null || selected.contains(component(key))) {
@@ -256,30 +252,6 @@ final class ClusterRecords {
       }
     }
     apply(changes);
-  }
-
-  private Map<String, List<String>> marks(PlanContext hosts, String hostName) {
-    Host host = Objects.requireNonNull(hosts.inventory().hosts().get(hostName));
-    Map<String, List<String>> marks = new TreeMap<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (component, each) -> {
-              if (host.has(component) && !each.schema().isOnEveryHost()) {
-                HostRequirements needs = each.requirements(hosts.inventory(), host);
-                Integer id =
-                    each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
-                marks.put(
-                    component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
-                marks.put(
-                    component + "." + PORTS,
-                    needs.ports().stream().map(RequiredPort::ports).distinct().toList());
-                marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
-              }
-            });
-    marks.values().removeIf(List::isEmpty);
-    return marks;
   }
 
   private static String component(String key) {

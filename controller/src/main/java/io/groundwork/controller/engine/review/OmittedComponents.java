@@ -67,7 +67,8 @@ final class OmittedComponents {
   }
 
   private ClusterPlan planOf(Set<String> components) {
-    List<Phase> phases = context.phases(plan.planContext(), context.changeableHosts(), components);
+    List<Phase> phases =
+        PhaseList.of(context, plan.planContext(), context.changeableHosts(), components).phases();
     return new Planner(context).plan(new PhaseList(phases), plan.planContext());
   }
 

@@ -14,14 +14,14 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
-import io.groundwork.controller.command.init.NamedHosts.NamedHost;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.FormerProcessBuilder;
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.fixture.FactsBuilder;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.NamedHost;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.SecretSource;
 import java.io.IOException;
@@ -155,7 +155,7 @@ final class RunningCluster {
   String adopt() throws IOException {
     Path file = directory.resolve("prod.yaml");
     OutputFiles files = OutputFiles.at(file.toString());
-    Review review = new Review(events::add);
+    AdoptionFindings review = new AdoptionFindings(events::add);
     InventoryDraft draft =
         new Adoption(this::answer, new StarterArchives(directory), files, review)
             .describe(

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.ClusterFilesDeleted;
-import io.groundwork.agent.resource.ClusterFilesDeleted.Content;
+import io.groundwork.agent.resource.DataEntries.Content;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.HandBack;

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.engine.GateRunner;
 import io.groundwork.controller.engine.LiveVerification;
 import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Planner;
@@ -266,7 +267,7 @@ class RetentionChangeTest {
         .run(
             context ->
                 assertThat(
-                        new LiveVerification(context.gateRunner())
+                        new LiveVerification(new GateRunner(context))
                             .checkReadOnly(new PhaseList(List.of(guard))))
                     .isEmpty());
     assertThat(kafka.queries).isEmpty();

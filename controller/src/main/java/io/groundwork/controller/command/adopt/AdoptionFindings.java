@@ -1,20 +1,20 @@
 package io.groundwork.controller.command.adopt;
 
-import io.groundwork.controller.engine.Cancellation.RunAbortedException;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.RunAbortedException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reports what was found: descriptions and refusals at once, warnings at the end. */
-final class Review {
+final class AdoptionFindings {
   private final EventSink events;
   private final Set<Event.Finding> warnings = new LinkedHashSet<>();
   private boolean isRefused;
 
-  Review(EventSink events) {
+  AdoptionFindings(EventSink events) {
     this.events = events;
   }
 

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * Names every change of a plan in a few words, for a question. Values stay out: they may be secret.
  */
-public final class ChangeList {
+public final class ChangeSummary {
   private static final Pattern SETTING = Pattern.compile("^([A-Za-z][\\w.-]*)\\s*=");
 
-  private ChangeList() {}
+  private ChangeSummary() {}
 
   /** Returns one entry for each change, with the hosts that share it. */
   public static List<String> of(ClusterPlan plan) {
