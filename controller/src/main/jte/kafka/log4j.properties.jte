@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.LogFile log
+@param io.groundwork.controller.component.shared.service.LogFile log
 # Written by Groundwork; its next run undoes what is changed here.
 log4j.rootLogger=INFO, console, file
 

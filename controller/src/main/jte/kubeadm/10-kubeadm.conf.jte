@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.Kubelet model
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.Kubelet model
 # Written by Groundwork; its next run undoes what is changed here.
 # The kubelet's start as kubeadm arranges it: kubeadm writes these files at init, join and upgrade.
 [Service]

@@ -1,5 +1,5 @@
 @import io.groundwork.inventory.tree.YamlText
-@param io.groundwork.controller.component.kubeadm.KubeadmConfig config
+@param io.groundwork.controller.component.kubeadm.cluster.KubeadmConfig config
 apiVersion: ${config.api()}
 kind: ${config.joins() ? "JoinConfiguration" : "InitConfiguration"}
 nodeRegistration:

@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.Containerd containerd
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.Containerd containerd
 # Written by Groundwork; its next run undoes what is changed here.
 [Unit]
 Description=containerd container runtime

@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.Containerd containerd
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.Containerd containerd
 # Written by Groundwork; its next run undoes what is changed here. What stood here first is in
 # config.toml.before-groundwork. Registries and their mirrors belong into /etc/containerd/certs.d.
 @if(containerd.modern())

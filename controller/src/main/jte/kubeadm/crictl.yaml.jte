@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.Crictl crictl
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.Crictl crictl
 # Written by Groundwork; its next run undoes what is changed here.
 runtime-endpoint: ${crictl.endpoint()}
 image-endpoint: ${crictl.endpoint()}

@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.Kubelet model
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.Kubelet model
 # Written by Groundwork; its next run undoes what is changed here.
 [Unit]
 Description=kubelet, the node's agent of Kubernetes

@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.PodNetwork network
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.PodNetwork network
 {
   "cniVersion": "0.3.1",
   "name": "groundwork",

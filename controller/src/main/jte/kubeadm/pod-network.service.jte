@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.PodNetwork network
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.PodNetwork network
 # Written by Groundwork; its next run undoes what is changed here.
 [Unit]
 Description=Routes to the pods on other Kubernetes nodes

@@ -1,5 +1,5 @@
 @import io.groundwork.inventory.tree.YamlText
-@param io.groundwork.controller.component.kubeadm.PreflightConfig config
+@param io.groundwork.controller.component.kubeadm.machine.PreflightConfig config
 @if(config.join())
 apiVersion: ${config.api()}
 kind: JoinConfiguration

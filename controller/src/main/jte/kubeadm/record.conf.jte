@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.kubeadm.TemplateModels.DropIn dropIn
+@param io.groundwork.controller.component.kubeadm.node.TemplateModels.DropIn dropIn
 # Written by Groundwork; its next run undoes what is changed here.
 [Service]
 # At every start: what the process is about to read, for the next run to compare.

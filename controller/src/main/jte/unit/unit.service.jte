@@ -1,4 +1,4 @@
-@param io.groundwork.controller.component.ServiceUnit unit
+@param io.groundwork.controller.component.shared.service.ServiceUnit unit
 # Written by Groundwork; its next run undoes what is changed here.
 [Unit]
 Description=${unit.description()}

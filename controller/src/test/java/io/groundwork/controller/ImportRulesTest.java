@@ -1,22 +1,29 @@
 package io.groundwork.controller;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.groundwork.controller.engine.PhaseScheduler;
 import io.groundwork.controller.engine.SessionPool;
-import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.apply.PhaseScheduler;
+import io.groundwork.controller.engine.apply.StageRunner;
 import java.io.PrintStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Enforces which packages may depend on which others. */
 class ImportRulesTest {
+  private static final DescribedPredicate<JavaClass> PRODUCT =
+      resideInAPackage("io.groundwork.controller.component.(*)..")
+          .and(resideOutsideOfPackage("io.groundwork.controller.component.shared.."));
+
   private static JavaClasses classes;
 
   @BeforeAll
@@ -57,8 +64,14 @@ class ImportRulesTest {
   void packagesHaveNoCircularDependencies() {
     assertRule(slices().matching("io.groundwork.controller.(*)..").should().beFreeOfCycles());
     assertRule(slices().matching("io.groundwork.inventory.(*)..").should().beFreeOfCycles());
+    assertRule(slices().matching("io.groundwork.controller.(**)").should().beFreeOfCycles());
     assertRule(
-        slices().matching("io.groundwork.controller.component.(**)").should().beFreeOfCycles());
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.agent.resource.*")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.groundwork.agent.resource"));
   }
 
   @Test
@@ -68,9 +81,7 @@ class ImportRulesTest {
             .that()
             .resideInAPackage("io.groundwork.controller.engine..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                "io.groundwork.controller.command..", "io.groundwork.controller.component.(*)..")
+            .dependOnClassesThat(resideInAPackage("io.groundwork.controller.command..").or(PRODUCT))
             .allowEmptyShould(false));
   }
 
@@ -105,11 +116,7 @@ class ImportRulesTest {
             .that()
             .haveNameMatching(".*[.](InstallCommand|InstallChange|PlanCommand)([$].*)?")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                "io.groundwork.controller.command.(*)..",
-                "io.groundwork.controller.component.(*)..",
-                "io.groundwork.agent..")
+            .dependOnClassesThat(resideInAPackage("io.groundwork.agent..").or(PRODUCT))
             .allowEmptyShould(false));
   }
 
@@ -167,7 +174,7 @@ class ImportRulesTest {
                 "io.groundwork.controller.engine..", "io.groundwork.controller.component..")
             .should()
             .dependOnClassesThat(
-                com.tngtech.archunit.base.DescribedPredicate.describe(
+                DescribedPredicate.describe(
                     "are print streams", (JavaClass c) -> c.isEquivalentTo(PrintStream.class))));
   }
 }

@@ -7,7 +7,40 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.probe.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.KafkaAdmins;
+import io.groundwork.probe.client.KafkaClientProperties;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.cluster.ClusterContents;
+import io.groundwork.probe.cluster.ClusterSettings;
+import io.groundwork.probe.cluster.ConsumerLagReader;
+import io.groundwork.probe.cluster.KafkaAccountChanges;
+import io.groundwork.probe.cluster.KafkaMetadataReader;
+import io.groundwork.probe.cluster.ProcessReports;
+import io.groundwork.probe.cluster.UserQuotas;
+import io.groundwork.probe.moves.KafkaMoves;
+import io.groundwork.probe.moves.OwnThrottles;
+import io.groundwork.probe.moves.PreferredLeaders;
+import io.groundwork.probe.moves.ReplicaDirectories;
+import io.groundwork.probe.moves.RunningReassignments;
+import io.groundwork.probe.quorum.ControllerClient;
+import io.groundwork.probe.quorum.MetadataLogMigration;
+import io.groundwork.probe.quorum.MetadataLogVoters;
+import io.groundwork.probe.quorum.QuorumChanges;
+import io.groundwork.probe.quorum.StaticQuorumReader;
+import io.groundwork.probe.topics.KafkaLayouts;
+import io.groundwork.probe.topics.KafkaRoundTripper;
+import io.groundwork.probe.topics.TopicChanges;
+import io.groundwork.probe.topics.TopicMeasurement;
+import io.groundwork.probe.topics.TopicStates;
+import io.groundwork.probe.zookeeper.MigrationZnodes;
+import io.groundwork.probe.zookeeper.PartitionReader;
+import io.groundwork.probe.zookeeper.ZkReconfigurer;
+import io.groundwork.probe.zookeeper.ZkRoundTripper;
+import io.groundwork.probe.zookeeper.ZkSessions;
+import io.groundwork.probe.zookeeper.ZkTreeReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +57,7 @@ import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
  * Passes each query to the class that answers it. Kafka's client classes are loaded only for
  * queries to Kafka.
  */
-final class QueryDispatcher {
+public final class QueryDispatcher {
   private final ZkSessions sessions = new ZkSessions();
   private final KafkaAdmins admins = new KafkaAdmins();
 
@@ -35,7 +68,7 @@ final class QueryDispatcher {
     Answer answer(Q query, QueryDeadline deadline) throws UnansweredException, InterruptedException;
   }
 
-  QueryDispatcher() {
+  public QueryDispatcher() {
     addZooKeeper();
     addMembers();
     addPartitions();
@@ -168,12 +201,12 @@ final class QueryDispatcher {
   }
 
   /** Closes the sessions, so that servers need not wait until they expire. */
-  void close() throws InterruptedException {
+  public void close() throws InterruptedException {
     sessions.dropAll();
     admins.close();
   }
 
-  Answer answer(NodeQuery query) {
+  public Answer answer(NodeQuery query) {
     Handler<NodeQuery> handler = handlers.get(query.getClass());
     if (handler == null) {
       return new Answer.Failure(query.getClass().getSimpleName() + " needs no probe", true);

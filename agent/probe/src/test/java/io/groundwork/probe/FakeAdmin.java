@@ -63,41 +63,41 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a Kafka cluster, and an admin client that reads and changes it. */
-final class FakeAdmin {
+public final class FakeAdmin {
   private static final long NOW = 1_000_000;
 
   /** The controllers with a vote, and the other nodes that follow them. 3000 is active. */
-  final Map<Integer, ReplicaState> voters = new TreeMap<>();
+  public final Map<Integer, ReplicaState> voters = new TreeMap<>();
 
-  final Map<Integer, ReplicaState> observers = new TreeMap<>();
+  public final Map<Integer, ReplicaState> observers = new TreeMap<>();
 
   /** The listener of the active controller. Kafka adds no voter without it. */
-  String listener = "CONTROLLER";
+  public String listener = "CONTROLLER";
 
-  final Map<String, TopicDescription> topics = new LinkedHashMap<>();
-  final Map<String, Short> features = new TreeMap<>();
-  final Map<ConfigResource, List<ConfigEntry>> settings = new HashMap<>();
+  public final Map<String, TopicDescription> topics = new LinkedHashMap<>();
+  public final Map<String, Short> features = new TreeMap<>();
+  public final Map<ConfigResource, List<ConfigEntry>> settings = new HashMap<>();
 
   /** The changes in their order, and the errors of the next ones. */
-  final List<String> changes = new ArrayList<>();
+  public final List<String> changes = new ArrayList<>();
 
-  final List<Exception> refusals = new ArrayList<>();
+  public final List<Exception> refusals = new ArrayList<>();
 
   /** The limits by their entity, and the partitions that Kafka has counted against them. */
-  final Map<Map<String, String>, Map<String, Double>> quotas = new HashMap<>();
+  public final Map<Map<String, String>, Map<String, Double>> quotas = new HashMap<>();
 
-  int chargedPartitions;
+  public int chargedPartitions;
 
   /** How often other features than metadata.version are refused. */
-  int unsupportedAnswers;
+  public int unsupportedAnswers;
 
   /** Runs when the features change. */
-  Runnable afterFeatures = () -> {};
+  public Runnable afterFeatures = () -> {};
 
   private final List<Node> brokers =
       IntStream.range(0, 3).mapToObj(id -> new Node(id, "10.0.0." + id, 9092)).toList();
 
-  static ReplicaState replica(int id, Uuid directory, long millisBehind) {
+  public static ReplicaState replica(int id, Uuid directory, long millisBehind) {
     return create(
         ReplicaState.class,
         id,
@@ -108,7 +108,8 @@ final class FakeAdmin {
   }
 
   /** Adds a topic with one partition. */
-  void topic(String name, List<Integer> replicas, List<Integer> inSync, Integer... eligible) {
+  public void topic(
+      String name, List<Integer> replicas, List<Integer> inSync, Integer... eligible) {
     TopicPartitionInfo partition =
         new TopicPartitionInfo(
             0, null, nodes(replicas), nodes(inSync), nodes(List.of(eligible)), List.of());
@@ -120,7 +121,7 @@ final class FakeAdmin {
   }
 
   /** Sets a value of a topic, a broker, or with an empty name of all brokers. */
-  void set(
+  public void set(
       ConfigResource.Type type,
       String of,
       ConfigSource source,
@@ -132,7 +133,7 @@ final class FakeAdmin {
             new ConfigEntry(name, value, source, false, false, List.of(), ConfigType.STRING, null));
   }
 
-  Admin admin() {
+  public Admin admin() {
     return (Admin)
         Proxy.newProxyInstance(
             FakeAdmin.class.getClassLoader(),
@@ -141,7 +142,7 @@ final class FakeAdmin {
   }
 
   /** Returns a client that can only describe the controllers, with this answer. */
-  static Admin withQuorum(KafkaFuture<?> answer) {
+  public static Admin withQuorum(KafkaFuture<?> answer) {
     return (Admin)
         Proxy.newProxyInstance(
             FakeAdmin.class.getClassLoader(),

@@ -1,9 +1,9 @@
 package io.groundwork.agent.engine;
 
 import io.groundwork.agent.node.Node;
-import io.groundwork.agent.resource.Difference;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package io.groundwork.agent.engine;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.QuotaQuery;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaQuotas;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.PlannedFiles;
@@ -10,6 +9,7 @@ import io.groundwork.agent.resource.PlannedTakeovers;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Takeover;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

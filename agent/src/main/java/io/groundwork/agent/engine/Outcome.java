@@ -1,6 +1,6 @@
 package io.groundwork.agent.engine;
 
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Drift;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.resource.Exports.Export;
-import io.groundwork.agent.resource.ExportsText.Entry;
+import io.groundwork.agent.resource.system.ExportsText.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

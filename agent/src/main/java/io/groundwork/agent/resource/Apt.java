@@ -5,6 +5,8 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.Packages.Wanted;
+import io.groundwork.agent.resource.packages.PackageRecord;
+import io.groundwork.agent.resource.packages.PackageVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,8 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node.Staging;
+import io.groundwork.agent.resource.archive.EntryName;
+import io.groundwork.agent.resource.archive.TarEntries;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,6 +5,8 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

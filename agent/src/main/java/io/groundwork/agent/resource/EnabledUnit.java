@@ -4,6 +4,8 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

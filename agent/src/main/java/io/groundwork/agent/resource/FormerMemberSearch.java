@@ -5,6 +5,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
+import io.groundwork.agent.resource.takeover.TakeoverRecord;
 import io.groundwork.agent.takeover.DataPlace;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;

@@ -2,6 +2,8 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.AccountTools;
 import java.io.IOException;
 import java.util.List;
 

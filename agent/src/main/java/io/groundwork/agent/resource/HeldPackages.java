@@ -6,6 +6,8 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.InstalledPackage;
 import io.groundwork.agent.node.NodeView.PackageState;
 import io.groundwork.agent.resource.Packages.Wanted;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.packages.PackageRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

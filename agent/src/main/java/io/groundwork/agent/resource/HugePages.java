@@ -2,6 +2,11 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.files.ParentDirectories;
+import io.groundwork.agent.resource.files.SavedState;
+import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

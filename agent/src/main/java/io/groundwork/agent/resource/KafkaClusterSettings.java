@@ -5,6 +5,8 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,6 +3,8 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.files.TreeRemoval;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

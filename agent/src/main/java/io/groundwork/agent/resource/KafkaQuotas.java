@@ -6,6 +6,7 @@ import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -7,6 +7,8 @@ import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicChange;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.agent.topics.TopicReview;
 import io.groundwork.agent.topics.TopicRisk;

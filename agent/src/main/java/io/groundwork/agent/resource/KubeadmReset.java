@@ -2,6 +2,8 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
+import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
 
 /** A kubelet that was restarted after its program had been replaced. The node must be drained. */

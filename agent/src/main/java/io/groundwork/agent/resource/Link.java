@@ -4,6 +4,9 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.files.ResourceErrors;
+import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
 import java.util.List;
 

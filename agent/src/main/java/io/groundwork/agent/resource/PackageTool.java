@@ -5,6 +5,7 @@ import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.Packages.Wanted;
+import io.groundwork.agent.resource.packages.PackageRecord;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.agent.resource.Service.ServiceStopped;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

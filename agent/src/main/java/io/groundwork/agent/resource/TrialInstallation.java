@@ -8,6 +8,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
 import io.groundwork.agent.resource.Packages.Wanted;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

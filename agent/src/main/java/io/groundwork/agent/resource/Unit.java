@@ -2,6 +2,9 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

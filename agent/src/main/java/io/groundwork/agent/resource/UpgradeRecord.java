@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

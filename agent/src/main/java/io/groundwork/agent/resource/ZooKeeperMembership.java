@@ -5,6 +5,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.ServerList;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Drift;
 import java.util.List;
 
 /** A message of the agent to the controller. */

@@ -7,6 +7,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.node.LiveNode;
+import io.groundwork.agent.resource.archive.ArchiveRecord;
+import io.groundwork.agent.resource.archive.ForeignFiles;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

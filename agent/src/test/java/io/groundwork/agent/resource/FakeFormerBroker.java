@@ -13,22 +13,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Simulates the broker of another installation, and what systemd does when it ends. */
-final class FakeFormerBroker {
-  static final String DATA = "/tmp/kafka-logs";
+public final class FakeFormerBroker {
+  public static final String DATA = "/tmp/kafka-logs";
   static final String CONFIGURATION = "/opt/former/server.properties";
 
   /** The unit that runs it; null if none does. */
-  String unit;
+  public String unit;
 
-  String unitFileState = "enabled";
-  List<String> unitSettings = List.of();
+  public String unitFileState = "enabled";
+  public List<String> unitSettings = List.of();
   String data = DATA;
   int uid;
-  int pid;
-  final List<FormerStarter> starters = new ArrayList<>();
+  public int pid;
+  public final List<FormerStarter> starters = new ArrayList<>();
 
   /** Whether something that cannot be switched off starts it again at once. */
-  boolean isSupervised;
+  public boolean isSupervised;
 
   /** Null unless Supervisor has it as a program. */
   FakeSupervisor supervisor;
@@ -51,7 +51,7 @@ final class FakeFormerBroker {
     start();
   }
 
-  void start() throws IOException {
+  public void start() throws IOException {
     if (pid != 0) {
       throw new AssertionError("a second process beside " + pid);
     }
@@ -63,7 +63,7 @@ final class FakeFormerBroker {
   }
 
   /** Lets the process end. */
-  void end() throws IOException {
+  public void end() throws IOException {
     Files.delete(machine.at("/proc/" + pid + "/stat"));
     Files.delete(machine.at("/proc/" + pid));
     pid = 0;

@@ -17,6 +17,7 @@ import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.files.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ import java.util.TreeMap;
  * Simulates a node whose state is defined by a golden case. Any read or command that the case does
  * not define fails the test. Writes are recorded as steps, and later reads see them.
  */
-final class FakeNode extends GoldenCaseState implements Node {
+public final class FakeNode extends GoldenCaseState implements Node {
   @Override
   public PathStatus stat(String path) {
     if (files.containsKey(path)) {

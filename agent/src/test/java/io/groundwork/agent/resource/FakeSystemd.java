@@ -13,13 +13,13 @@ import java.util.Map;
  * Simulates the parts of systemd that unit resources use: loaded, enabled and running units, and a
  * new pid for each start.
  */
-final class FakeSystemd {
+public final class FakeSystemd {
 
-  static final class FakeUnit {
+  public static final class FakeUnit {
     String loaded = "";
     String active = "inactive";
     String sub = "dead";
-    boolean enabled;
+    public boolean enabled;
     int pid;
 
     /** Side effects of a start, such as copied files and the process environment. */
@@ -39,7 +39,7 @@ final class FakeSystemd {
     this.root = root;
   }
 
-  FakeUnit unit(String name) {
+  public FakeUnit unit(String name) {
     return units.computeIfAbsent(name, n -> new FakeUnit());
   }
 

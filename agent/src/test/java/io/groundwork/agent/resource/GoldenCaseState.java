@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Holds the state of a node as the lines of a golden case define it, and the commands that the case
  * expects.
  */
-abstract class GoldenCaseState {
+public abstract class GoldenCaseState {
   record StoredFile(PathStatus pathStatus, String content) {}
 
   final List<String> steps = new ArrayList<>();
@@ -55,7 +55,7 @@ abstract class GoldenCaseState {
   }
 
   /** Adds the state that one line of a case describes. */
-  void define(String line) {
+  public void define(String line) {
     List<String> w = List.of(line.split(" ", -1));
     switch (w.get(0)) {
       case "user" -> {

@@ -3,6 +3,9 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.QuotaQuery.Quota;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
 import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.WantedTopic;
 import java.io.IOException;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * Runs the golden cases of every resource type: node state and resource lead to drift, steps or an
  * error. The cases are in cases/KIND.txt in this package's test resources, separated by titles.
  */
-class GoldenCasesTest {
+public class GoldenCasesTest {
 
   /** Holds the lines of a case by section. */
   record Case(String title, Map<String, List<String>> sections) {
@@ -191,7 +194,7 @@ class GoldenCasesTest {
   }
 
   /** Parses {@code NAME:VERSION:HELD}. */
-  static Packages.Wanted wanted(String text) {
+  public static Packages.Wanted wanted(String text) {
     String[] parts = text.split(":", -1);
     return new Packages.Wanted(parts[0], parts[1], parts[2].equals("held"));
   }

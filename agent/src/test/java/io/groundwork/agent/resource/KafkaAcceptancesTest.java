@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.engine.Converger;
 import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.resource.KafkaTopics.Route;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.topics.Acceptance;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.engine.DriftDetector;
+import io.groundwork.agent.resource.drift.Drift;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

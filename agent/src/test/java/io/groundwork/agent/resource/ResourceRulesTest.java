@@ -9,6 +9,8 @@ import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.agent.resource.Service.ServiceStopped;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.takeover.DataEntries;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.WantedTopic;

@@ -3,6 +3,8 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.NodeView.TreeFile;
+import io.groundwork.agent.resource.archive.ForeignFiles;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

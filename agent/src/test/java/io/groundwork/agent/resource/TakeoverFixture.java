@@ -6,6 +6,8 @@ import io.groundwork.agent.engine.DriftDetector;
 import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.takeover.TakeoverRecord;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -23,22 +25,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A simulated broker of another installation on a real file system, and the steps of its turn. */
-abstract class TakeoverFixture {
-  static final String UNIT = "kafka.service";
-  static final String UNITS = "/etc/systemd/system/";
+public abstract class TakeoverFixture {
+  public static final String UNIT = "kafka.service";
+  public static final String UNITS = "/etc/systemd/system/";
   static final String PROPERTIES = "/etc/kafka/server.properties";
   static final String OURS = "# Written by Groundwork\n";
   static final int KAFKA = 990;
-  static final HandBack HAND_BACK = new HandBack(UNIT);
+  public static final HandBack HAND_BACK = new HandBack(UNIT);
 
   @TempDir Path root;
   private int machines;
-  TempMachine machine;
-  FakeFormerBroker former;
-  String wanted;
+  public TempMachine machine;
+  public FakeFormerBroker former;
+  public String wanted;
 
   /** How the broker was installed. */
-  enum Layout {
+  public enum Layout {
     /** With Groundwork's names, as links into its own tree, and a user of its own. */
     SAME_NAMES,
     /** With a unit of another name. */
@@ -51,7 +53,7 @@ abstract class TakeoverFixture {
     SUPERVISOR_GROUP
   }
 
-  void install(Layout layout) throws IOException {
+  public void install(Layout layout) throws IOException {
     machine = new TempMachine(Files.createDirectory(root.resolve("machine" + machines++)));
     former = machine.former;
     machine.put(
@@ -114,7 +116,7 @@ abstract class TakeoverFixture {
   }
 
   /** Returns the resources of the member's turn. */
-  List<Resource> turn() {
+  public List<Resource> turn() {
     return List.of(
         takeover(),
         new Directory("/etc/kafka", "root", "root", "0755", false),
@@ -126,7 +128,7 @@ abstract class TakeoverFixture {
         new Takeover.Confirmed(UNIT));
   }
 
-  void apply(List<Resource> resources) throws IOException {
+  public void apply(List<Resource> resources) throws IOException {
     assertThat(applyUntilKilled(resources, Integer.MAX_VALUE)).isTrue();
   }
 
@@ -136,7 +138,7 @@ abstract class TakeoverFixture {
   }
 
   /** Applies resources, and returns whether that took no more than this many changes. */
-  boolean applyUntilKilled(List<Resource> resources, int changes) throws IOException {
+  public boolean applyUntilKilled(List<Resource> resources, int changes) throws IOException {
     Set<String> writing =
         Set.of("write", "makeDirectory", "chown", "chmod", "link", "delete", "rename", "run");
     int[] left = {changes};
@@ -176,7 +178,7 @@ abstract class TakeoverFixture {
   }
 
   /** Returns what lasts through a reboot, without Groundwork's records. */
-  Map<String, String> files() throws IOException {
+  public Map<String, String> files() throws IOException {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(machine.root)) {
       for (Path path : paths.toList()) {
@@ -198,7 +200,7 @@ abstract class TakeoverFixture {
     return files;
   }
 
-  void assertTakenOver() throws IOException {
+  public void assertTakenOver() throws IOException {
     assertThat(former.pid).as("the former process").isZero();
     assertThat(former.stopScripts).as("runs of the stop script").isZero();
     assertThat(machine.at(wanted + "/orders-0/0.log")).hasContent("messages");
@@ -208,14 +210,14 @@ abstract class TakeoverFixture {
     assertThat(machine.at(UNITS + UNIT + ".d")).doesNotExist();
   }
 
-  void assertHandedBack(Map<String, String> original) throws IOException {
+  public void assertHandedBack(Map<String, String> original) throws IOException {
     assertThat(files()).isEqualTo(original);
     assertThat(former.pid).as("the former process").isNotZero();
     assertThat(former.stopScripts).as("runs of the stop script").isZero();
     assertThat(machine.at(TakeoverRecord.path(UNIT))).doesNotExist();
   }
 
-  List<String> plan() {
+  public List<String> plan() {
     DriftDetector detector = new DriftDetector(machine.view());
     PlannedFiles planned = new PlannedFiles();
     List<String> lines = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.resource.kubernetes.FakeKubernetes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,19 +33,19 @@ import java.util.stream.Stream;
  * Simulates a machine in a temporary directory on the real file system, with the real useradd
  * (using its prefix option) and a simulated systemd. Programs that it does not know are refused.
  */
-final class TempMachine implements CommandRunner {
+public final class TempMachine implements CommandRunner {
   private static final String HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled";
 
   private static final String SWAPS = "Filename Type Size Used Priority\n";
   final Path root;
-  final FakeSystemd systemd;
+  public final FakeSystemd systemd;
   final FakeFirewalld firewalld = new FakeFirewalld();
   final FakeDisks disks;
   final FakeKubernetes kubernetes;
   final FakeFormerBroker former = new FakeFormerBroker(this);
   final FakeTopics topics = new FakeTopics();
   final Map<String, byte[]> tarballs = new HashMap<>();
-  final List<String> commands = new ArrayList<>();
+  public final List<String> commands = new ArrayList<>();
 
   /** Creates a machine with the release of systemd that is harder to satisfy. */
   TempMachine(Path root) throws IOException {
@@ -85,11 +86,11 @@ final class TempMachine implements CommandRunner {
     Files.createDirectories(root.resolve("opt"));
   }
 
-  void put(String path, String content) throws IOException {
+  public void put(String path, String content) throws IOException {
     TestFiles.put(root, path, content);
   }
 
-  Path at(String path) {
+  public Path at(String path) {
     return root.resolve(path.substring(1));
   }
 
@@ -106,11 +107,11 @@ final class TempMachine implements CommandRunner {
 
   private int looks;
 
-  LiveView view() {
+  public LiveView view() {
     return new LiveView(root, this).withQueries(this::change);
   }
 
-  LiveNode node() {
+  public LiveNode node() {
     ArchiveFetcher fetcher =
         digest -> {
           byte[] tarball = tarballs.get(digest);
@@ -288,7 +289,7 @@ final class TempMachine implements CommandRunner {
    * Returns every path with its type, mode, owner, times and content, to check that a dry run
    * changes nothing.
    */
-  Map<String, String> state() throws IOException {
+  public Map<String, String> state() throws IOException {
     Map<String, String> all = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(root)) {
       for (Path path : paths.toList()) {

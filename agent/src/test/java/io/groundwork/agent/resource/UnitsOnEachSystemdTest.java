@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

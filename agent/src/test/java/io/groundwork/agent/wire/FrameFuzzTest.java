@@ -2,8 +2,8 @@ package io.groundwork.agent.wire;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;

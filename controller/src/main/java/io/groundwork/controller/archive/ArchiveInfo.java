@@ -1,7 +1,7 @@
 package io.groundwork.controller.archive;
 
-import io.groundwork.agent.resource.ImageNames;
-import io.groundwork.agent.resource.TarEntries;
+import io.groundwork.agent.resource.archive.TarEntries;
+import io.groundwork.agent.resource.kubernetes.ImageNames;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.platform.ProgramRequirements;
 import java.io.BufferedInputStream;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.archive;
 
-import io.groundwork.agent.resource.ResourceErrors;
-import io.groundwork.agent.resource.TarEntries;
+import io.groundwork.agent.resource.archive.TarEntries;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.archive.ArchiveLocator.LocatedArchive;
 import io.groundwork.controller.archive.ArchiveMetadataCache.FileStamp;
 import io.groundwork.controller.component.ArchiveSpec;

@@ -1,11 +1,11 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.PhaseList;
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.review.ComponentChecks;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.ReportFactory.CommandKind;

@@ -1,8 +1,27 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.command.CurrentRun.ProcessStart;
+import io.groundwork.controller.command.adopt.AdoptCommand;
+import io.groundwork.controller.command.execution.BuildVersion;
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.CommandNames;
+import io.groundwork.controller.command.execution.CrashReport;
+import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.NextSteps;
+import io.groundwork.controller.command.generate.ClientCommand;
+import io.groundwork.controller.command.generate.ManifestsCommand;
+import io.groundwork.controller.command.generate.MetricsCommand;
+import io.groundwork.controller.command.generate.RequestsCommand;
+import io.groundwork.controller.command.generate.SchemaCommand;
+import io.groundwork.controller.command.history.HistoryCommand;
+import io.groundwork.controller.command.history.ReportCommand;
 import io.groundwork.controller.command.lab.DemoCommand;
 import io.groundwork.controller.command.lab.LabCommand;
+import io.groundwork.controller.command.reboot.RebootCommand;
+import io.groundwork.controller.command.rebuild.RebuildCommand;
+import io.groundwork.controller.command.remove.RemoveCommand;
+import io.groundwork.controller.command.reset.ResetCommand;
+import io.groundwork.controller.command.status.StatusCommand;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.Terminal;
@@ -20,7 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Creates the command line. Only the requested command is created, because picocli needs time to
  * inspect each one.
  */
-final class CommandLineFactory {
+public final class CommandLineFactory {
 
   /** Wider than any paragraph of the help. */
   private static final int UNWRAPPED = 1000;
@@ -33,7 +52,7 @@ final class CommandLineFactory {
    * @param started when the program started, as a value of {@link System#nanoTime()}
    * @return the exit code
    */
-  static int run(long started, String... args) {
+  public static int run(long started, String... args) {
     ProcessStart.at(started, args);
     int exit = line(args).execute(args);
     if (exit == ExitCodes.DONE && Terminal.hasWriteError()) {
@@ -46,7 +65,7 @@ final class CommandLineFactory {
   }
 
   /** Creates the command line with the commands that the arguments need. */
-  static CommandLine line(String... args) {
+  public static CommandLine line(String... args) {
     CommandLine line = new CommandLine(new GlobalOptions());
     needed(args).forEach(name -> line.addSubcommand(name, make(name)));
     InheritedOptions.apply(line);

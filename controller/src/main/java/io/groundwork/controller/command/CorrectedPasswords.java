@@ -1,13 +1,13 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.resource.Difference;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.InventorySecrets;
-import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.inventory.Secret;

@@ -1,8 +1,8 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import picocli.CommandLine.Command;

@@ -1,5 +1,8 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.TerminalPrompt;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.ReportFactory.CommandKind;

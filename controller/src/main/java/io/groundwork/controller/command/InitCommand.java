@@ -1,5 +1,8 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.ComponentRegistry;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.NextSteps;
 import io.groundwork.controller.command.init.StarterInventory;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.BuildVersion;
 import io.groundwork.controller.report.Terminal;
 
 /** The main class. For {@code --version} alone it loads no other classes. */

@@ -1,17 +1,19 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.ByteRate;
+import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.PendingStages;
-import io.groundwork.controller.engine.PlanEffects;
-import io.groundwork.controller.engine.PlanOverview;
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.engine.apply.PendingStages;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.PlanEffects;
+import io.groundwork.controller.engine.plan.PlanOverview;
+import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event;

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.controller.command.execution.LocalDirectories;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.history.LogEntry;
 import io.groundwork.controller.report.history.RunLog;

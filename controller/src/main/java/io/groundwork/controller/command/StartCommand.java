@@ -1,14 +1,14 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.GateRunner;
-import io.groundwork.controller.engine.LiveCheckRunner;
-import io.groundwork.controller.engine.LiveVerification;
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.Preflight.Access;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.gate.LiveVerification;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

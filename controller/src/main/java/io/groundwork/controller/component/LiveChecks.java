@@ -1,7 +1,7 @@
 package io.groundwork.controller.component;
 
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;

@@ -25,7 +25,7 @@ public final class ClusterMembers {
   }
 
   /** Returns the names of the members of a cluster. */
-  Set<String> members(String cluster) {
+  public Set<String> members(String cluster) {
     return members.getOrDefault(cluster, Set.of());
   }
 

@@ -32,12 +32,12 @@ public final class HostExecutor implements AutoCloseable {
     hosts = new Semaphore(forks);
   }
 
-  ExecutorService threads() {
+  public ExecutorService threads() {
     return threads;
   }
 
   /** Returns an executor that starts tasks after a delay. No thread is blocked during the delay. */
-  Executor delayedExecutor(Duration time) {
+  public Executor delayedExecutor(Duration time) {
     return CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, threads);
   }
 
@@ -89,7 +89,7 @@ public final class HostExecutor implements AutoCloseable {
    * {@link RunAbortedException}, so that the original cause is not hidden by the hosts that were
    * stopped because of it.
    */
-  static CompletableFuture<Void> whenBoth(
+  public static CompletableFuture<Void> whenBoth(
       CompletableFuture<Void> one, CompletableFuture<Void> other) {
     return CompletableFuture.allOf(one, other)
         .handle(

@@ -29,7 +29,7 @@ public final class HostOutcomes {
     unreachable.addAll(hosts);
   }
 
-  synchronized void markBlocked(String host) {
+  public synchronized void markBlocked(String host) {
     blocked.add(host);
   }
 

@@ -40,7 +40,7 @@ public record RunContext(
    * Handles the loss of a host while changes are applied: reports it once and stops the run,
    * because other hosts may be waiting for it.
    */
-  void handleHostLoss(SessionException e) {
+  public void handleHostLoss(SessionException e) {
     reportHostLoss(e);
     cancellation.cancel(Cancellation.CancelReason.FAILED);
   }
@@ -49,7 +49,7 @@ public record RunContext(
    * Handles the loss of a host before the first change: reports it once, and the run continues
    * without the host.
    */
-  void continueWithoutHost(SessionException e) {
+  public void continueWithoutHost(SessionException e) {
     reportHostLoss(e);
     sessionPool.drop(e.host(), executor);
   }
@@ -139,7 +139,8 @@ public record RunContext(
   }
 
   /** Does work without a result and reports its duration. */
-  void measure(@Nullable String host, Kind kind, String component, String what, Runnable work) {
+  public void measure(
+      @Nullable String host, Kind kind, String component, String what, Runnable work) {
     String unused =
         measure(
             host,

@@ -43,7 +43,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   /** Adds a session. If the pool is closed already, the session is closed, too. */
-  void add(Session session) {
+  public void add(Session session) {
     synchronized (this) {
       if (!closed) {
         sessions.put(session.host(), session);
@@ -67,7 +67,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   /** Marks the run as one that changes hosts. It must then pass the review first. */
-  void markLocked() {
+  public void markLocked() {
     holdsLocks = true;
   }
 
@@ -148,7 +148,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
    * Closes the session of a host that the run continues without. Its loss does not stop the run
    * later.
    */
-  void drop(String host, HostExecutor executor) {
+  public void drop(String host, HostExecutor executor) {
     boolean unused = reportedHosts.add(host);
     Session session = sessions.remove(host);
     if (session != null) {
@@ -171,7 +171,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   /** Calls the action as soon as a host is lost, even if no thread is waiting for it. */
-  void onLoss(Consumer<SessionException> action) {
+  public void onLoss(Consumer<SessionException> action) {
     sessions.values().forEach(session -> session.onLoss(action));
   }
 

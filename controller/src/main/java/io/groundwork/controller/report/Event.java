@@ -5,7 +5,7 @@ import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.StoredFormat;
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.inventory.Problem;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.groundwork.controller.report;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.groundwork.agent.annotation.Json;
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

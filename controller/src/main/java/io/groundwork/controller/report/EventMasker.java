@@ -1,6 +1,6 @@
 package io.groundwork.controller.report;
 
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.report.RecordFields.Masking;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.report;
 
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.inventory.Problem;
 import java.util.List;
 import java.util.Locale;

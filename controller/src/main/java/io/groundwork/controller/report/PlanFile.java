@@ -1,6 +1,6 @@
 package io.groundwork.controller.report;
 
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.Event.Outcome;
 import java.io.IOException;
 import java.io.InputStream;

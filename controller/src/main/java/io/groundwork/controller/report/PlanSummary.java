@@ -2,7 +2,7 @@ package io.groundwork.controller.report;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.Terminal.Style;
 import java.util.ArrayList;
 import java.util.Comparator;

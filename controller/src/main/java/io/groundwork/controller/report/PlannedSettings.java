@@ -2,8 +2,8 @@ package io.groundwork.controller.report;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
-import io.groundwork.agent.resource.Difference;
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.report.Terminal.Style;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

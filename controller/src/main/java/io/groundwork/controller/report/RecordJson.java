@@ -1,7 +1,7 @@
 package io.groundwork.controller.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.RecordFields.Field;
 import java.io.IOException;
 import java.util.List;

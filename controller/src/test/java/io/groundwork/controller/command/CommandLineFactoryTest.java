@@ -2,6 +2,8 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.command.execution.CommandNames;
+import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import io.groundwork.inventory.read.SecretSource;

@@ -7,7 +7,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
 import io.groundwork.agent.query.KubernetesQuery.RemoveNode;
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.reset.ResetOperation;
 import io.groundwork.controller.engine.RunScenario;

@@ -2,10 +2,10 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.resource.ForeignFiles;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
+import io.groundwork.agent.resource.archive.ForeignFiles;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;

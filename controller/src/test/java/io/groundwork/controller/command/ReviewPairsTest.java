@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.controller.command.execution.CommandNames;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.Operation;
-import io.groundwork.controller.engine.Planner;
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.StageRunner;
+import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.Exemptions;
 import io.groundwork.controller.engine.review.ReviewCheck;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.fixture.FactsBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;

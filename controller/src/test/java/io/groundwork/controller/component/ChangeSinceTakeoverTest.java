@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.agent.takeover.FormerMember.Stage;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.fixture.AdoptedKraft;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import org.junit.jupiter.api.Test;

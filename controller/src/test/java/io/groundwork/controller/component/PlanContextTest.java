@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.engine.PhaseList;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.Playbook.Play;
+import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.fixture.Advice;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;

@@ -1,8 +1,8 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.ClusteredComponent;

@@ -20,11 +20,11 @@ public final class FakeTicker implements Ticker {
     now += time.toNanos();
   }
 
-  long second() {
+  public long second() {
     return nanos() / 1_000_000_000;
   }
 
-  synchronized List<Duration> waits() {
+  public synchronized List<Duration> waits() {
     return List.copyOf(waits);
   }
 }

@@ -4,6 +4,8 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.gate.GatePoller;
+import io.groundwork.controller.engine.gate.GateTimeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param startupProgress follows the start of kafka.service on node2; null if the gate waits for no
  *     service
  */
-record ScriptedGate(
+public record ScriptedGate(
     Duration timeout,
     boolean extendsOnProgress,
     @Nullable StartupProgress startupProgress,
@@ -26,7 +28,7 @@ record ScriptedGate(
     implements Gate {
 
   /** Creates a gate with a fixed timeout. */
-  ScriptedGate(Duration timeout, Supplier<Verdict> says) {
+  public ScriptedGate(Duration timeout, Supplier<Verdict> says) {
     this(timeout, false, null, says);
   }
 
@@ -56,7 +58,7 @@ record ScriptedGate(
   }
 
   /** Waits for several gates at the same time, each in its own thread. */
-  static List<Verdict> awaitTogether(
+  public static List<Verdict> awaitTogether(
       GatePoller gatePoller, NodeQueries nodeQueries, Gate... gates) {
     // All gates are polled in turn, so that none uses up the simulated time alone.
     Phaser turns = new Phaser(gates.length);

@@ -11,7 +11,7 @@ import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.FormerProcessBuilder;
-import io.groundwork.controller.component.LoopbackName;
+import io.groundwork.controller.component.shared.check.LoopbackName;
 import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.Traits;
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;

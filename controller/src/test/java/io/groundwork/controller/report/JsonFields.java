@@ -1,6 +1,6 @@
 package io.groundwork.controller.report;
 
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;

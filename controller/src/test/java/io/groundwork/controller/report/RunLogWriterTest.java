@@ -2,7 +2,7 @@ package io.groundwork.controller.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.resource.Difference;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Report.HostStates;
 import io.groundwork.controller.report.ReportFactory.CommandKind;

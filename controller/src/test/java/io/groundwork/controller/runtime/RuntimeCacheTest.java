@@ -2,7 +2,7 @@ package io.groundwork.controller.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.resource.TarEntries;
+import io.groundwork.agent.resource.archive.TarEntries;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.TreeFile;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.resource.ResourceErrors;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.NoSuchFileException;

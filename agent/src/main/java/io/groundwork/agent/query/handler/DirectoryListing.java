@@ -2,7 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.ResourceErrors;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.NoSuchFileException;

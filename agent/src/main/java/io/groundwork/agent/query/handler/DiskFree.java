@@ -5,7 +5,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.resource.ResourceErrors;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

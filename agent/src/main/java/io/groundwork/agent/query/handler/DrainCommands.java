@@ -3,7 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.Kubectl;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

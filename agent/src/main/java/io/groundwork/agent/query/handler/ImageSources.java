@@ -5,7 +5,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
-import io.groundwork.agent.resource.ResourceErrors;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.SocketException;

@@ -53,7 +53,7 @@ final class KubeadmPreflightQuery {
     try {
       return checks.problem(each);
     } catch (java.io.IOException e) {
-      return "cannot be checked: " + io.groundwork.agent.resource.ResourceErrors.describe(e);
+      return "cannot be checked: " + io.groundwork.agent.resource.files.ResourceErrors.describe(e);
     }
   }
 

@@ -3,7 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.Kubectl;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

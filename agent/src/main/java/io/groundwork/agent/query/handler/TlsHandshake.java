@@ -2,7 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.resource.ResourceErrors;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.Kubectl;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

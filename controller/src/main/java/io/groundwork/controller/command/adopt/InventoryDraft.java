@@ -1,6 +1,11 @@
 package io.groundwork.controller.command.adopt;
 
 import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.kafka.adoption.FormerCluster;
+import io.groundwork.controller.component.kafka.adoption.FormerHost;
+import io.groundwork.controller.component.kafka.adoption.FoundMember;
+import io.groundwork.controller.component.kafka.adoption.ServiceSettings;
+import io.groundwork.controller.component.kafka.adoption.TopicLines;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.command.init;
 
-import io.groundwork.controller.component.kubeadm.OfficialRepositories;
+import io.groundwork.controller.component.kubeadm.machine.OfficialRepositories;
 
 /** The settings of a new Kubernetes cluster, for machines with apt, dnf or yum. */
 final class StarterKubernetes {

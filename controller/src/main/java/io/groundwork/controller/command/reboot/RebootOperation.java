@@ -2,14 +2,14 @@ package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
-import io.groundwork.controller.engine.Preflight;
-import io.groundwork.controller.engine.Preflight.Access;
-import io.groundwork.controller.engine.RestartGroup;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.plan.RestartGroup;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange.OfServices;

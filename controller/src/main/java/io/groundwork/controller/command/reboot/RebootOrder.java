@@ -2,10 +2,10 @@ package io.groundwork.controller.command.reboot;
 
 import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.engine.ClusterServices;
 import io.groundwork.controller.engine.ComponentHooks;
-import io.groundwork.controller.engine.RestartGroup;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.plan.RestartGroup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

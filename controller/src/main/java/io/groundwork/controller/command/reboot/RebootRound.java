@@ -1,8 +1,8 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.ClusterServices;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.groundwork.controller.command.reset;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.AdoptedMember;
-import io.groundwork.controller.engine.AdoptedMember.State;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.plan.AdoptedMember;
+import io.groundwork.controller.engine.plan.AdoptedMember.State;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.ClusterPlan.Item;
-import io.groundwork.controller.engine.PendingStages;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.PendingStages;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.ClusterPlan.Item;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;

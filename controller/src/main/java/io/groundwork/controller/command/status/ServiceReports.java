@@ -2,8 +2,8 @@ package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.LiveCheckRunner;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;

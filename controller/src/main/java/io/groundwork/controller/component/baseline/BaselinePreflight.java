@@ -2,11 +2,11 @@ package io.groundwork.controller.component.baseline;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.controller.component.AcceptedLimitations;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.groundwork.controller.component.baseline;
 
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
 import io.groundwork.controller.component.packages.RepositorySetting;
 import io.groundwork.controller.component.packages.RepositoryValidation;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

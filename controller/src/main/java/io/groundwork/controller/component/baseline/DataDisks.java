@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
-import io.groundwork.agent.resource.FstabMounts;
+import io.groundwork.agent.resource.system.FstabMounts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;

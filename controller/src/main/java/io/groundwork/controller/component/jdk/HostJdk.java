@@ -3,7 +3,7 @@ package io.groundwork.controller.component.jdk;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.component.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Version;

@@ -1,10 +1,9 @@
 package io.groundwork.controller.component.kafka;
 
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.HandBackValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -27,6 +26,7 @@ import io.groundwork.controller.component.kafka.process.PropertyClasses;
 import io.groundwork.controller.component.kafka.process.TakeoverValues;
 import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicChecks;
+import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.inventory.Host;
 import java.util.Collection;

@@ -1,11 +1,15 @@
 package io.groundwork.controller.component.kubeadm;
 
 import io.groundwork.controller.component.IpAddresses;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.Runtime;
-import io.groundwork.controller.component.kubeadm.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Runtime;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.PodSubnet;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

@@ -1,12 +1,23 @@
 package io.groundwork.controller.component.kubeadm;
 
-import io.groundwork.controller.component.AcceptedLimitations;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.PortCheck;
-import io.groundwork.controller.component.PortCheck.PlannedPort;
+import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
+import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
+import io.groundwork.controller.component.kubeadm.machine.DaemonJson;
+import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
+import io.groundwork.controller.component.kubeadm.machine.KernelCapabilities;
+import io.groundwork.controller.component.kubeadm.machine.KubernetesLeftovers;
+import io.groundwork.controller.component.kubeadm.machine.SingleRuntimeCheck;
+import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
+import io.groundwork.controller.component.kubeadm.node.PreflightRules;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.check.PortCheck;
+import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,17 @@
 package io.groundwork.controller.component.kubeadm;
 
 import io.groundwork.agent.resource.Repository;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.PackageSource;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.ProgramArchive;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.ProgramArchive.Name;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.Runtime;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.PackageSource;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Runtime;
+import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.component.packages.RepositoryValidation;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 
 /**
  * A file with manifests for Kubernetes, or with the values of a Helm chart.

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.controller.component.kubeadm.KubeadmSettings;
-import io.groundwork.controller.component.kubeadm.KubeadmSettings.Node;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Node;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.tree.YamlText;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.controller.component.Templates;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Locale;

@@ -8,7 +8,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.InventorySecrets;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

@@ -12,7 +12,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
-import io.groundwork.controller.component.kubeadm.ImageSupply;
+import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;

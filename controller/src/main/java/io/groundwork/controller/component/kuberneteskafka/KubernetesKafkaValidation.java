@@ -1,14 +1,14 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kubernetes.StatefulService.Storage;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.controller.component.kubernetesstorage.StorageVolumes;
 import io.groundwork.controller.component.kuberneteszookeeper.KubernetesZooKeeper;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

@@ -10,7 +10,7 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.inventory.Host;
 import java.util.List;

@@ -1,9 +1,6 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
@@ -11,6 +8,9 @@ import io.groundwork.controller.component.kubernetesstorage.StorageSettings.Loca
 import io.groundwork.controller.component.kubernetesstorage.StorageSettings.NfsVolumes;
 import io.groundwork.controller.component.nfs.NfsHosts;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

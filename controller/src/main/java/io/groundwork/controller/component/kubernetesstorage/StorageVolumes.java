@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.StatefulService.Storage;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
@@ -10,6 +9,7 @@ import io.groundwork.controller.component.kubernetesstorage.StorageSettings.Loca
 import io.groundwork.controller.component.kubernetesstorage.StorageSettings.NfsVolumes;
 import io.groundwork.controller.component.nfs.NfsHosts;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kuberneteszookeeper;
 
 import io.groundwork.controller.component.Templates;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.ConfigFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.StatefulService;

@@ -1,11 +1,11 @@
 package io.groundwork.controller.component.kuberneteszookeeper;
 
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.kubernetes.StatefulService.Storage;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.controller.component.kubernetesstorage.StorageVolumes;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.controller.component.zookeeper.ZooKeeperProperties;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;

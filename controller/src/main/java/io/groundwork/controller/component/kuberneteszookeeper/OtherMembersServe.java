@@ -5,7 +5,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.zookeeper.SrvrReply;
 import io.groundwork.inventory.Host;

@@ -4,7 +4,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberComponent.Metrics;
-import io.groundwork.controller.component.MetricServed;
+import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;

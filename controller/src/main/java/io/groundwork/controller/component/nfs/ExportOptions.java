@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.nfs;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.bind.DidYouMean;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package io.groundwork.controller.component.nfs;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.controller.component.AcceptedLimitations;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.inventory.Host;
 import java.util.Arrays;
 

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.packages;
 
 import io.groundwork.agent.resource.Repository;
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Problems;
 import java.io.IOException;

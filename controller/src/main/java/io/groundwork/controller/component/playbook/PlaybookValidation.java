@@ -2,12 +2,12 @@ package io.groundwork.controller.component.playbook;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.playbook.PlaybookFiles.ParsedPlay;
 import io.groundwork.controller.component.playbook.PlaybookFiles.PlayEntry;
 import io.groundwork.controller.component.playbook.UserPlaybook.UserArchive;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;

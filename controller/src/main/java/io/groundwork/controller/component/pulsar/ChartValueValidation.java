@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.pulsar;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.bind.DidYouMean;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.pulsar;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;

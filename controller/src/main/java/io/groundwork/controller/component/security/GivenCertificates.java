@@ -3,7 +3,7 @@ package io.groundwork.controller.component.security;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.HexDigest;
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;

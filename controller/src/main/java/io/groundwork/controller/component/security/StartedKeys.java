@@ -2,7 +2,7 @@ package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.util.List;

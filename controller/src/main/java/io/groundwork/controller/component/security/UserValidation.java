@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.security;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.former.FormerProcess;
-import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;

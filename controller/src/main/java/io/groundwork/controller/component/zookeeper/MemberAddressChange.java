@@ -4,8 +4,8 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.baseline.FirewallPorts;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.UncopiedData;
+import io.groundwork.controller.component.shared.check.UncopiedData;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import java.util.ArrayList;
 import java.util.List;
 

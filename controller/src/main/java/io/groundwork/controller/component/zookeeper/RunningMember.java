@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.ServiceAddress;
-import io.groundwork.controller.component.StartedProperties;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

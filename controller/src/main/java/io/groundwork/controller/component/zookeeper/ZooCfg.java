@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.controller.component.KeptFiles;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.shared.service.KeptFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.KeptFiles;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.KeptFiles;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.ClassesFound;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.HandBackValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.PropertyChange;
-import io.groundwork.controller.component.UnitDropIns;
+import io.groundwork.controller.component.shared.check.ClassesFound;
+import io.groundwork.controller.component.shared.check.UnitDropIns;
+import io.groundwork.controller.component.shared.service.HandBackValues;
+import io.groundwork.controller.component.shared.service.PropertyChange;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.MemberIds;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.shared.setting.MemberIds;
 import io.groundwork.controller.component.zookeeper.DynamicConfig.ServerLines;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;

@@ -1,18 +1,18 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.DataDirectoryCheck;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.HeapCheck;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.PathFileSystem;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.PortCheck;
-import io.groundwork.controller.component.PortCheck.PlannedPort;
-import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
+import io.groundwork.controller.component.shared.check.HeapCheck;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.check.PortCheck;
+import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
+import io.groundwork.controller.component.shared.check.UnitDropIns;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.controller.component.PropertyDefinitions;
-import io.groundwork.controller.component.PropertyValidation;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
+import io.groundwork.controller.component.shared.setting.PropertyDefinitions;
+import io.groundwork.controller.component.shared.setting.PropertyValidation;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Version;

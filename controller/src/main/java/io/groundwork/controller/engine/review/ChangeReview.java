@@ -1,13 +1,13 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClockCorrect;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.PendingStages;
-import io.groundwork.controller.engine.PendingTakeovers;
-import io.groundwork.controller.engine.PlanEffects;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.PendingStages;
+import io.groundwork.controller.engine.apply.PendingTakeovers;
+import io.groundwork.controller.engine.gate.ClockCorrect;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.PlanEffects;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;

@@ -1,8 +1,8 @@
 package io.groundwork.controller.engine.review;
 
-import static io.groundwork.controller.engine.ClusterRecord.DIRECTORIES;
-import static io.groundwork.controller.engine.ClusterRecord.ID;
-import static io.groundwork.controller.engine.ClusterRecord.KEPT;
+import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.engine.facts.ClusterRecord.ID;
+import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
@@ -10,10 +10,10 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.ClusterRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;

@@ -1,16 +1,16 @@
 package io.groundwork.controller.engine.review;
 
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.ClusterPlan;
-import io.groundwork.controller.engine.GatherConditions;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.TakeoverChecks;
+import io.groundwork.controller.engine.facts.GatherConditions;
+import io.groundwork.controller.engine.facts.TakeoverChecks;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.preflight.NodeConditions;
 import io.groundwork.controller.preflight.PreflightChecks;
 import io.groundwork.controller.report.Event;

@@ -1,9 +1,9 @@
 package io.groundwork.controller.engine.review;
 
-import io.groundwork.agent.resource.ForeignFiles;
+import io.groundwork.agent.resource.archive.ForeignFiles;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.engine.ClusterPlan;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.TreeSet;

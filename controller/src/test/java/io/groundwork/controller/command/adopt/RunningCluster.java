@@ -17,6 +17,8 @@ import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.FormerProcessBuilder;
+import io.groundwork.controller.component.kafka.adoption.AdoptionFindings;
+import io.groundwork.controller.component.kafka.adoption.FormerHost;
 import io.groundwork.controller.fixture.FactsBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;

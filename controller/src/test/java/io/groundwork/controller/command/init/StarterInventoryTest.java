@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.agent.AgentComponent;
-import io.groundwork.controller.component.kubeadm.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.ssh.OpenSshTools;
 import io.groundwork.inventory.ComponentSchema;

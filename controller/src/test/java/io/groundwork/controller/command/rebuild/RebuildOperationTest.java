@@ -5,13 +5,13 @@ import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.KafkaTopics.Part;
 import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.LiveChecks;

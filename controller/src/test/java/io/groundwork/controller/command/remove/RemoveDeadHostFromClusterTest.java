@@ -9,7 +9,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.agent.resource.Drift;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.command.RebalanceOperation;
 import io.groundwork.controller.command.RebalanceOperation.Measure;
 import io.groundwork.controller.command.RebalanceOperation.RebalanceOptions;

@@ -2,8 +2,8 @@ package io.groundwork.controller.component.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.inventory.Host;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.component.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.ProblemRecorder;
 import io.groundwork.inventory.Inventory;

@@ -3,7 +3,7 @@ package io.groundwork.controller.report.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.controller.engine.SavedPlan;
+import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.fixture.ReleasedSamples;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.page.RunPage;

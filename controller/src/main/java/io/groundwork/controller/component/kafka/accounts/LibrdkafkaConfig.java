@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.report.Event.Finding;

@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.query.KafkaRight;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;

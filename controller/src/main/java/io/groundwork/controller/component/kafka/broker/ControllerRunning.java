@@ -2,13 +2,13 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaGate;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.controller.component.JvmOptions;
-import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
-import io.groundwork.controller.component.SettingRules;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
@@ -14,6 +9,11 @@ import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;

@@ -2,12 +2,12 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.Optional;
 

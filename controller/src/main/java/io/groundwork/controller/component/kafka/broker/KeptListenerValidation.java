@@ -6,13 +6,13 @@ import static io.groundwork.controller.component.kafka.cluster.KeptListeners.LIS
 import static io.groundwork.controller.component.kafka.cluster.KeptListeners.PROTOCOLS;
 import static io.groundwork.controller.component.kafka.cluster.KeptListeners.PROTOCOL_BETWEEN_BROKERS;
 
-import io.groundwork.controller.component.PortConflict;
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KeptListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.setting.PortConflict;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.HashSet;

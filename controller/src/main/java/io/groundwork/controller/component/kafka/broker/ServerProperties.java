@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
-import io.groundwork.controller.component.ServiceStartRecord;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.ControllerListener;
@@ -15,6 +14,7 @@ import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Map;

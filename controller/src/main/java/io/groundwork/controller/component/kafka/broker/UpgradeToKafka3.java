@@ -1,8 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.controller.component.AcceptedLimitations;
 import io.groundwork.controller.component.Findings;
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
@@ -12,6 +10,8 @@ import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.value.Version;
 import java.util.List;

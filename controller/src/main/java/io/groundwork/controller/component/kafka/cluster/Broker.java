@@ -2,8 +2,8 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.KeptFiles;
-import io.groundwork.controller.component.ServiceAddress;
+import io.groundwork.controller.component.shared.service.KeptFiles;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.controller.component.IpAddresses;
-import io.groundwork.controller.component.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import java.util.Locale;
 import java.util.Map;

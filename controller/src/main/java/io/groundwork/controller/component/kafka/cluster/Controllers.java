@@ -6,7 +6,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;

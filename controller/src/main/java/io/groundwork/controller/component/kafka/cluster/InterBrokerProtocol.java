@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

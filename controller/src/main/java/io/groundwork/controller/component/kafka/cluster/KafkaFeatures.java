@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.SettingProblems.Violation;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

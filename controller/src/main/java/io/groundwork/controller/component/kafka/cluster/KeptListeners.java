@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.query.MemberLogin;
 import io.groundwork.controller.component.IpAddresses;
-import io.groundwork.controller.component.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.ServiceUnit;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.ServiceAddress;
-import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.StartedProperties;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

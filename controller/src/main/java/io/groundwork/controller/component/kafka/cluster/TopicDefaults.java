@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.ServiceStartRecord;
-import io.groundwork.controller.component.StartedProperties;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,10 +4,10 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.ServiceAddress;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,12 +1,12 @@
 package io.groundwork.controller.component.kafka.controller;
 
-import io.groundwork.controller.component.SettingProblems;
-import io.groundwork.controller.component.SettingProblems.Violation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.former.FormerProcess;
-import io.groundwork.controller.component.StartedProperties;
 import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
@@ -10,6 +9,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;

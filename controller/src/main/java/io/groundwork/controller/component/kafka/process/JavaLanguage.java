@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import java.util.List;
 
 /**

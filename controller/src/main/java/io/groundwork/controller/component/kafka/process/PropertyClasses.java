@@ -1,11 +1,11 @@
 package io.groundwork.controller.component.kafka.process;
 
-import io.groundwork.controller.component.ClassesFound;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.UnitDropIns;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.shared.check.ClassesFound;
+import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.groundwork.agent.query.QuotaQuery.Quota;
-import io.groundwork.agent.resource.Difference;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaQuotas;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;

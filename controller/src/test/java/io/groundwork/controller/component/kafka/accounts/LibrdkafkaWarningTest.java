@@ -3,8 +3,8 @@ package io.groundwork.controller.component.kafka.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;

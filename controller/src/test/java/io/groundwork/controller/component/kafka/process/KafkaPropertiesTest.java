@@ -2,9 +2,9 @@ package io.groundwork.controller.component.kafka.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.component.SettingProblems;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.ProblemRecorder;
 import io.groundwork.inventory.Inventory;

@@ -3,11 +3,11 @@ package io.groundwork.controller.component.kafka.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.agent.resource.Difference;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Verdict;

@@ -3,9 +3,9 @@ package io.groundwork.controller.component.kafka.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.agent.resource.Drift;
 import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.fixture.FakeTopicCluster;

@@ -1,0 +1,176 @@
+package io.groundwork.probe.cluster;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.PartitionCounter;
+import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.topics.KafkaLayouts;
+import io.groundwork.probe.topics.ProbeTopic;
+import io.groundwork.probe.topics.TopicMinimums;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/**
+ * Reads the state of brokers and partitions from the brokers themselves, for clusters without
+ * ZooKeeper. {@link PartitionReader} reads the same from ZooKeeper.
+ */
+public final class KafkaMetadataReader {
+  /** Without an active controller, brokers wait for one before they answer. */
+  private static final int CONTROLLER_MILLIS = 3000;
+
+  private final Admin admin;
+  private final QueryDeadline deadline;
+
+  public KafkaMetadataReader(Admin admin, QueryDeadline deadline) {
+    this.admin = admin;
+    this.deadline = deadline;
+  }
+
+  /** Returns the brokers that are not fenced, with their addresses, and the active controller. */
+  public Answer readRegistry() throws UnansweredException, InterruptedException {
+    Map<String, String> registry = new TreeMap<>();
+    for (Node each :
+        AdminFutures.get(admin.describeCluster().nodes(), "listing brokers", deadline)) {
+      registry.put("broker/" + each.id(), HostPort.of(each.host(), each.port()));
+    }
+    int controller = controller();
+    if (controller >= 0) {
+      registry.put("controller", Integer.toString(controller));
+    }
+    return new Answer.Tree(registry);
+  }
+
+  /** Returns the id of the active controller; -1 if there is none. */
+  private int controller() throws InterruptedException {
+    QueryDeadline soon = new QueryDeadline(Math.min(CONTROLLER_MILLIS, deadline.remainingMillis()));
+    try {
+      return AdminFutures.get(
+              admin.describeMetadataQuorum().quorumInfo(), "finding the active controller", soon)
+          .leaderId();
+    } catch (UnansweredException e) {
+      return -1;
+    }
+  }
+
+  /** Returns all partitions, counted by health. */
+  public Answer countByHealth(KafkaQuery.Partitions query)
+      throws UnansweredException, InterruptedException {
+    List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
+    PartitionCounter partitionCounter = new PartitionCounter(query, registered);
+    SortedSet<Integer> holders = new TreeSet<>();
+    Map<String, TopicDescription> topics = topics();
+    Map<String, Integer> minimums =
+        query.minimums()
+            ? new TopicMinimums(admin, deadline).ofTopics(topics.keySet(), registered)
+            : Map.of();
+    Map<List<Integer>, List<Integer>> shared = new HashMap<>();
+    try {
+      for (TopicDescription topic : topics.values()) {
+        List<PartitionReplicas> partitions = new ArrayList<>();
+        for (TopicPartitionInfo each : topic.partitions()) {
+          List<Integer> replicas = ids(each.replicas(), shared);
+          holders.addAll(replicas);
+          partitions.add(
+              new PartitionReplicas(
+                  topic.name(), each.partition(), replicas, ids(each.isr(), shared)));
+        }
+        partitionCounter.add(minimums.getOrDefault(topic.name(), 0), partitions);
+      }
+    } catch (IllegalStateException e) {
+      throw new UnansweredException(ClientErrors.describe(e), true);
+    }
+    return new Answer.Partitions(
+        registered, controller(), List.copyOf(holders), partitionCounter.counts());
+  }
+
+  /**
+   * Returns the partitions that are assigned to some brokers. Replicas that the controller may
+   * still elect, because they have everything that was acknowledged, count as in sync.
+   */
+  public Answer listAssignments(KafkaQuery.Assignments query)
+      throws UnansweredException, InterruptedException {
+    List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
+    Map<List<Integer>, List<Integer>> shared = new HashMap<>();
+    List<PartitionReplicas> assigned = new ArrayList<>();
+    for (TopicDescription topic : topics().values()) {
+      for (TopicPartitionInfo each : topic.partitions()) {
+        List<Integer> replicas = ids(each.replicas(), shared);
+        if (replicas.stream().anyMatch(query.on()::contains)) {
+          assigned.add(
+              new PartitionReplicas(
+                  topic.name(), each.partition(), replicas, ids(complete(each), shared)));
+        }
+      }
+    }
+    return new Answer.AssignedPartitions(registered, assigned);
+  }
+
+  /** Returns the brokers with complete data: in sync, or eligible; else the last ones known. */
+  private static List<Node> complete(TopicPartitionInfo partition) {
+    List<Node> complete = new ArrayList<>(partition.isr());
+    if (partition.elr() != null) {
+      complete.addAll(partition.elr());
+    }
+    return complete.isEmpty() && partition.lastKnownElr() != null
+        ? partition.lastKnownElr()
+        : complete;
+  }
+
+  /** Returns all topics by name, without those of probes and those that are deleted meanwhile. */
+  public Map<String, TopicDescription> topics() throws UnansweredException, InterruptedException {
+    Collection<String> names =
+        new TreeSet<>(
+            AdminFutures.get(
+                admin.listTopics(KafkaLayouts.EVERY).names(), "listing topics", deadline));
+    names.removeIf(ProbeTopic::isName);
+    Map<String, KafkaFuture<TopicDescription>> described =
+        admin.describeTopics(names).topicNameValues();
+    Map<String, TopicDescription> topics = new LinkedHashMap<>();
+    for (String name : names) {
+      KafkaFuture<TopicDescription> topic = described.get(name);
+      if (topic != null) {
+        AdminFutures.await(
+            topic, "describing topic " + name, UnknownTopicOrPartitionException.class, deadline);
+        if (!topic.isCompletedExceptionally()) {
+          topics.put(name, AdminFutures.get(topic, "describing topic " + name, deadline));
+        }
+      }
+    }
+    return topics;
+  }
+
+  /** Shares equal lists, since thousands of partitions have the same brokers. */
+  private static List<Integer> ids(List<Node> nodes, Map<List<Integer>, List<Integer>> shared) {
+    List<Integer> ids = new ArrayList<>(nodes.size());
+    nodes.forEach(node -> ids.add(node.id()));
+    List<Integer> known = shared.putIfAbsent(ids, ids);
+    return known == null ? ids : known;
+  }
+
+  /** Formats addresses. */
+  public static final class HostPort {
+    private HostPort() {}
+
+    /** Returns host:port, with an IPv6 address in brackets. */
+    public static String of(String host, int port) {
+      return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.groundwork.probe.moves;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery.Reassignments;
+import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.topics.KafkaLayouts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Reads which partitions are being reassigned, and how fast the brokers may copy them. */
+public final class RunningReassignments {
+  private static final int SHOWN = 3;
+
+  private RunningReassignments() {}
+
+  public static Answer read(Admin admin, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    Set<TopicPartition> moving =
+        AdminFutures.get(
+                admin.listPartitionReassignments().reassignments(), "listing moves", deadline)
+            .keySet();
+    Map<String, String> answer = new TreeMap<>();
+    if (!moving.isEmpty()) {
+      answer.put(Reassignments.COUNT, Integer.toString(moving.size()));
+      answer.put(
+          Reassignments.EXAMPLES,
+          moving.stream()
+              .map(TopicPartition::toString)
+              .sorted()
+              .limit(SHOWN)
+              .collect(Collectors.joining(", ")));
+      throttle(admin, deadline)
+          .ifPresent(rate -> answer.put(Reassignments.THROTTLE, Long.toString(rate)));
+    }
+    return new Answer.Tree(answer);
+  }
+
+  private static OptionalLong throttle(Admin admin, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    List<ConfigResource> brokers = new ArrayList<>();
+    for (Integer id : KafkaLayouts.brokers(admin, deadline)) {
+      brokers.add(new ConfigResource(ConfigResource.Type.BROKER, id.toString()));
+    }
+    return AdminFutures.get(admin.describeConfigs(brokers).all(), "reading throttles", deadline)
+        .values()
+        .stream()
+        .flatMap(config -> config.entries().stream())
+        .filter(
+            entry ->
+                ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
+        .mapToLong(entry -> Long.parseLong(entry.value().strip()))
+        .filter(rate -> rate != Long.MAX_VALUE)
+        .min();
+  }
+}

@@ -1,0 +1,210 @@
+package io.groundwork.probe.zookeeper;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MetadataSource;
+import io.groundwork.agent.query.PartitionCounter;
+import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.topics.ProbeTopic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the state of Kafka's partitions from ZooKeeper, with one znode for each topic and one for
+ * each partition, and counts or lists them. A partition without a state has no replicas in sync. If
+ * existing data cannot be read, the query fails, so that such partitions are never taken for in
+ * sync.
+ *
+ * <p>Deleted topics are left out. Their znodes stay until every broker that had a replica is back,
+ * and their replicas never get in sync again.
+ */
+public final class PartitionReader {
+  /**
+   * Maximum time to open a session. A server that has not accepted one by then will not do so
+   * later.
+   */
+  private static final int SESSION_MILLIS = 8000;
+
+  private final String chroot;
+  private final boolean minimums;
+  private final ZkPipeline pipeline;
+  private final String topics;
+  private final KafkaZnodes znodes = new KafkaZnodes();
+  private final Collection<Integer> registered = new TreeSet<>();
+  private final Collection<Integer> holders = new TreeSet<>();
+  private final SortedMap<String, Topic> seen = new TreeMap<>();
+  private int controller = -1;
+
+  private static final class Topic {
+    private final SortedMap<Integer, PartitionReplicas> partitions = new TreeMap<>();
+    private int minimum;
+  }
+
+  /** Parses the data of an existing znode. */
+  private interface ZnodeParser {
+    void read(byte[] data) throws IOException;
+  }
+
+  private PartitionReader(String chroot, boolean minimums, ZkPipeline pipeline) {
+    this.chroot = chroot;
+    this.minimums = minimums;
+    this.pipeline = pipeline;
+    this.topics = chroot + "/brokers/topics";
+  }
+
+  /** Returns all partitions, counted by health. */
+  public static Answer countByHealth(
+      ZkSessions sessions, KafkaQuery.Partitions query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    return read(sessions, query.source(), query.minimums(), deadline).countByHealth(query);
+  }
+
+  /** Returns the partitions that are assigned to some brokers. */
+  public static Answer listAssignments(
+      ZkSessions sessions, KafkaQuery.Assignments query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    return read(sessions, query.source(), false, deadline).listAssignments(query.on());
+  }
+
+  private static PartitionReader read(
+      ZkSessions sessions, MetadataSource source, boolean minimums, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    String connect = source.zookeeper();
+    QueryDeadline connecting =
+        new QueryDeadline(Math.min(SESSION_MILLIS, deadline.remainingMillis()));
+    boolean together = sessions.supportsMultiRead(connect, connecting);
+    ZkPipeline pipeline = new ZkPipeline(sessions.get(connect, connecting), together);
+    PartitionReader reader = new PartitionReader(source.chroot(), minimums, pipeline);
+    reader.requestAll();
+    try {
+      pipeline.run(connect, deadline);
+    } catch (UnansweredException e) {
+      sessions.forget(connect);
+      throw e;
+    }
+    return reader;
+  }
+
+  private void requestAll() {
+    pipeline.children(
+        chroot + "/brokers/ids",
+        ids -> {
+          for (String each : there(ids)) {
+            read(chroot + "/brokers/ids/" + each, () -> registered.add(number(each)));
+          }
+        });
+    String path = chroot + "/controller";
+    readIfExists(path, data -> controller = KafkaZnodes.controller(data));
+    // ZooKeeper answers in the order of the requests.
+    Set<String> deleted = new HashSet<>();
+    pipeline.children(chroot + "/admin/delete_topics", names -> deleted.addAll(there(names)));
+    pipeline.children(
+        topics,
+        names ->
+            there(names).stream()
+                .filter(name -> !deleted.contains(name) && !ProbeTopic.isName(name))
+                .forEach(this::topic));
+  }
+
+  private void topic(String name) {
+    Topic topic = new Topic();
+    readIfExists(
+        topics + "/" + name,
+        data -> {
+          seen.put(name, topic);
+          znodes
+              .assignment(data)
+              .forEach((number, replicas) -> partition(name, number, replicas, topic));
+        });
+    if (minimums) {
+      String path = chroot + "/config/topics/" + name;
+      pipeline.data(path, data -> topic.minimum = KafkaZnodes.minimum(data));
+    }
+  }
+
+  private void partition(String name, int number, List<Integer> replicas, Topic topic) {
+    holders.addAll(replicas);
+    topic.partitions.put(number, new PartitionReplicas(name, number, replicas, List.of()));
+    readIfExists(
+        topics + "/" + name + "/partitions/" + number + "/state",
+        data ->
+            topic.partitions.put(
+                number, new PartitionReplicas(name, number, replicas, znodes.inSync(data))));
+  }
+
+  /**
+   * Reads a znode if it exists. It may be missing if a topic was deleted meanwhile, or if a
+   * partition has no state yet.
+   */
+  private void readIfExists(String path, ZnodeParser znodeParser) {
+    pipeline.data(
+        path,
+        data -> {
+          if (data != null) {
+            read(path, () -> znodeParser.read(data));
+          }
+        });
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  private static void read(String path, Step step) throws UnansweredException {
+    try {
+      step.run();
+    } catch (IOException e) {
+      String why = "the znode " + path + " cannot be read: " + e.getMessage();
+      throw new UnansweredException(why, false);
+    }
+  }
+
+  private static int number(String name) throws IOException {
+    try {
+      return Integer.parseInt(name);
+    } catch (NumberFormatException e) {
+      throw new IOException("not a broker id", e);
+    }
+  }
+
+  private static List<String> there(@Nullable List<String> names) {
+    return names == null ? List.of() : names;
+  }
+
+  private Answer listAssignments(BrokerSet on) {
+    List<PartitionReplicas> placed = new ArrayList<>();
+    for (Topic topic : seen.values()) {
+      topic.partitions.values().stream()
+          .filter(partition -> partition.replicas().stream().anyMatch(on::contains))
+          .forEach(placed::add);
+    }
+    return new Answer.AssignedPartitions(List.copyOf(registered), placed);
+  }
+
+  private Answer countByHealth(KafkaQuery.Partitions query) throws UnansweredException {
+    List<Integer> brokers = List.copyOf(registered);
+    PartitionCounter partitionCounter = new PartitionCounter(query, brokers);
+    try {
+      for (Map.Entry<String, Topic> each : seen.entrySet()) {
+        partitionCounter.add(each.getValue().minimum, each.getValue().partitions.values());
+      }
+    } catch (IllegalStateException e) {
+      throw new UnansweredException(ClientErrors.describe(e), true);
+    }
+    return new Answer.Partitions(
+        brokers, controller, new ArrayList<>(holders), partitionCounter.counts());
+  }
+}

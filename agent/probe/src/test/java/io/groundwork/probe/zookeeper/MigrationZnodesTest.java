@@ -1,0 +1,114 @@
+package io.groundwork.probe.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.MigrationQuery.Znodes;
+import io.groundwork.probe.client.QueryDeadline;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads and changes the znodes of a migration in a real ZooKeeper. */
+class MigrationZnodesTest {
+  @TempDir Path directory;
+  private ZkServer server;
+
+  @BeforeEach
+  void startWithACluster() throws Exception {
+    server = new ZkServer(directory, true);
+    for (String path : List.of("", "/brokers", "/brokers/ids", "/brokers/ids/4", "/cluster")) {
+      server.create("/kafka" + path, "");
+    }
+    server.create("/kafka/cluster/id", "{\"version\":\"1\",\"id\":\"ours\"}");
+    server.create("/kafka/controller_epoch", "5");
+    server.flush();
+  }
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    server.close();
+  }
+
+  private Answer run(MigrationZnodes.Work work) throws Exception {
+    return MigrationZnodes.in(server.connect(), "/kafka", new QueryDeadline(30_000), work);
+  }
+
+  private Answer others(String cluster) throws Exception {
+    return MigrationZnodes.in(
+        server.connect(), "", new QueryDeadline(30_000), root -> root.others(cluster));
+  }
+
+  private void electBroker(int id) throws Exception {
+    server
+        .client()
+        .create(
+            "/kafka/controller",
+            ("{\"brokerid\":" + id + ",\"kraftControllerEpoch\":-1}")
+                .getBytes(StandardCharsets.UTF_8),
+            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+            CreateMode.EPHEMERAL);
+  }
+
+  private boolean exists(String path) throws Exception {
+    return server.client().exists("/kafka" + path, false) != null;
+  }
+
+  @Test
+  void theBrokersGetTheEpochOfTheControllersWithTheirRole() throws Exception {
+    server.create(
+        "/kafka/migration", "{\"kraft_metadata_offset\":4711,\"kraft_controller_epoch\":14}");
+    server.create("/kafka/controller", "{\"brokerid\":3000,\"kraftControllerEpoch\":14}");
+    server.flush();
+    assertThat(run(MigrationZnodes::read))
+        .isEqualTo(new Answer.Tree(Map.of(Znodes.OFFSET, "4711", Znodes.BROKERS, "4")));
+
+    assertThat(run(MigrationZnodes::returnController)).isInstanceOf(Answer.Text.class);
+
+    assertThat(List.of(exists("/migration"), exists("/controller"))).containsOnly(false);
+    assertThat(server.client().getData("/kafka/controller_epoch", false, null))
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("14");
+  }
+
+  @Test
+  void aBrokerThatIsTheControllerKeepsItsRoleOnTheWayBack() throws Exception {
+    server.create(
+        "/kafka/migration", "{\"kraft_metadata_offset\":-1,\"kraft_controller_epoch\":-1}");
+    server.flush();
+    electBroker(4);
+
+    assertThat(run(MigrationZnodes::returnController)).isInstanceOf(Answer.Text.class);
+
+    assertThat(List.of(exists("/migration"), exists("/controller"))).containsExactly(false, true);
+  }
+
+  @Test
+  void onlyTheBrokerThatStopsLosesTheRole() throws Exception {
+    electBroker(4);
+
+    assertThat(run(znodes -> znodes.moveController(5)))
+        .isEqualTo(new Answer.Text("the controller is 4"));
+    assertThat(run(znodes -> znodes.moveController(4))).isInstanceOf(Answer.Failure.class);
+    assertThat(exists("/controller")).isFalse();
+    assertThat(run(znodes -> znodes.moveController(4))).isInstanceOf(Answer.Failure.class);
+  }
+
+  @Test
+  void znodesOutsideOfTheClusterAreNamed() throws Exception {
+    assertThat(others("ours")).isEqualTo(new Answer.Text(""));
+
+    server.create("/hbase", "");
+    server.flush();
+
+    assertThat(others("ours")).isEqualTo(new Answer.Text("/hbase"));
+    assertThat(others("theirs")).isInstanceOf(Answer.Failure.class);
+  }
+}

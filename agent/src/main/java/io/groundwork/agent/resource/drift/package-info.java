@@ -1,0 +1,5 @@
+/** How a node differs from a resource. */
+@NullMarked
+package io.groundwork.agent.resource.drift;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.groundwork.agent.resource.kubernetes;
+
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The manifest from which the kubelet runs a server of the control plane, as kubeadm writes it. The
+ * kubelet replaces the pod when anything in the manifest changes.
+ */
+public record StaticPodManifest(String server, String text) {
+  /** The annotation with the time of the last renewal of the certificates. */
+  public static final String RENEWAL = "groundwork-certificates";
+
+  private static final List<String> SERVERS =
+      List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+  private static final int LONGEST = 1 << 20;
+  private static final String ANNOTATIONS = "  annotations:\n";
+  private static final Pattern METADATA = Pattern.compile("(?m)^metadata:\n(  \\w.*\n(?: .*\n)*)");
+  private static final Pattern RENEWED = Pattern.compile("(?m)^    " + RENEWAL + ": \"(.*)\"\n");
+  private static final Pattern IMAGE = Pattern.compile("(?m)^[ -]+image: [\"']?([^\\s\"']+)");
+  private static final Pattern DATA = Pattern.compile("(?m)^ +- --data-dir=(/\\S+)");
+
+  /** Reads the manifests of all servers. */
+  public static List<StaticPodManifest> all(NodeView node) throws IOException {
+    List<StaticPodManifest> all = new ArrayList<>();
+    for (String server : SERVERS) {
+      all.add(read(node, server));
+    }
+    return all;
+  }
+
+  /** Reads the manifest of a server. */
+  public static StaticPodManifest read(NodeView node, String server) throws IOException {
+    if (node.stat(path(server)) == null) {
+      throw new IOException(path(server) + " is missing; put the file back");
+    }
+    return new StaticPodManifest(
+        server, new String(node.read(path(server), LONGEST), StandardCharsets.UTF_8));
+  }
+
+  public static String path(String server) {
+    return "/etc/kubernetes/manifests/" + server + ".yaml";
+  }
+
+  /** Returns the image of the first container. */
+  public String image() {
+    return find(IMAGE);
+  }
+
+  /** Returns the value of {@link #RENEWAL}; empty if there is none. */
+  public String renewal() {
+    return find(RENEWED);
+  }
+
+  /** Returns the directory with etcd's data; empty for other servers. */
+  public String dataDirectory() {
+    return find(DATA);
+  }
+
+  private String find(Pattern pattern) {
+    Matcher found = pattern.matcher(text);
+    return found.find() ? found.group(1) : "";
+  }
+
+  /** Returns the manifest with another value of {@link #RENEWAL}. */
+  public StaticPodManifest withRenewal(String value) throws IOException {
+    String plain = RENEWED.matcher(text).replaceAll("");
+    Matcher metadata = METADATA.matcher(plain);
+    String block = metadata.find() ? metadata.group(1) : "";
+    if (block.isEmpty() || (block.contains("annotations:") && !block.contains(ANNOTATIONS))) {
+      throw new IOException(
+          path(server)
+              + " does not have kubeadm's layout; run 'kubeadm certs renew all', and restart the"
+              + " servers of the control plane yourself");
+    }
+    String changed =
+        (block.contains(ANNOTATIONS) ? block : ANNOTATIONS + block)
+            .replace(ANNOTATIONS, ANNOTATIONS + "    " + RENEWAL + ": \"" + value + "\"\n");
+    return new StaticPodManifest(
+        server, plain.substring(0, metadata.start(1)) + changed + plain.substring(metadata.end(1)));
+  }
+}

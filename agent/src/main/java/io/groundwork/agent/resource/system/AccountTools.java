@@ -1,0 +1,61 @@
+package io.groundwork.agent.resource.system;
+
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the account tools of the shadow suite: useradd, groupadd, usermod and others. */
+public final class AccountTools {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final int TRIES = 20;
+  private static final long PAUSE_MILLIS = 250;
+
+  private AccountTools() {}
+
+  /**
+   * Runs a tool, and repeats it for up to five seconds while another process locks the account
+   * files.
+   */
+  public static void run(Node node, List<String> argv) throws IOException {
+    CommandResult commandResult = node.run(LIMIT, argv);
+    for (int i = 1; i < TRIES && isLocked(commandResult); i++) {
+      pause();
+      commandResult = node.run(LIMIT, argv);
+    }
+    if (!commandResult.ok()) {
+      throw new IOException(
+          String.join(" ", argv)
+              + " failed (exit "
+              + commandResult.exitCode()
+              + "): "
+              + commandResult.output().strip());
+    }
+  }
+
+  private static boolean isLocked(CommandResult commandResult) {
+    return !commandResult.ok() && commandResult.output().contains("cannot lock");
+  }
+
+  private static void pause() throws IOException {
+    try {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while the account files were locked", e);
+    }
+  }
+
+  /** Returns the shell that refuses logins; its path depends on the distribution. */
+  public static String noLogin(NodeView node) throws IOException {
+    for (String shell : List.of("/usr/sbin/nologin", "/sbin/nologin")) {
+      if (node.stat(shell) != null) {
+        return shell;
+      }
+    }
+    return "/bin/false";
+  }
+}

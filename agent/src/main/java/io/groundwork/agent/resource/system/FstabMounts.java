@@ -1,0 +1,46 @@
+package io.groundwork.agent.resource.system;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and adds mounts in the text of /etc/fstab. All other lines are kept. */
+public final class FstabMounts {
+
+  private FstabMounts() {}
+
+  /**
+   * Returns the source that is mounted on the path: a device, UUID=..., LABEL=...; null if no line
+   * mounts anything there.
+   */
+  public static @Nullable String source(String fstab, String path) {
+    for (String line : fstab.split("\n", -1)) {
+      List<String> words = words(line);
+      if (words.size() > 1 && words.get(1).replace("\\040", " ").equals(path)) {
+        return words.get(0);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the text with an added line.
+   *
+   * @param uuid UUID of the xfs file system to mount on the path
+   */
+  public static String with(String fstab, String uuid, String path) {
+    String end = fstab.isEmpty() || fstab.endsWith("\n") ? "" : "\n";
+    return fstab + end + "UUID=" + uuid + "\t" + path + "\txfs\tnoatime,nofail\t0\t0\n";
+  }
+
+  private static List<String> words(String line) {
+    List<String> words = new ArrayList<>();
+    for (String word : line.strip().split("\\s+", -1)) {
+      if (words.isEmpty() && word.startsWith("#")) {
+        return List.of();
+      }
+      words.add(word);
+    }
+    return words;
+  }
+}

@@ -1,0 +1,133 @@
+package io.groundwork.agent.resource.kubernetes;
+
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.resource.KubernetesCertificates;
+import io.groundwork.agent.resource.TempMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates the container runtime, kubeadm, kubectl and the routes of a machine: a cluster with the
+ * node w1 and any number of objects.
+ */
+public final class FakeKubernetes {
+  public static final String ROUTES = "/proc/net/route";
+  public static final String NO_ROUTES = "Iface Destination Gateway Flags RefCnt Use Metric Mask\n";
+
+  /** The table of images in an archive. */
+  public String imageIndex = "[{\"Config\":\"c.json\",\"RepoTags\":[\"lab/zookeeper:3.9\"]}]";
+
+  /** The Secrets that Pulsar has already, as a table; null if the API server does not answer. */
+  public @Nullable String pulsarSecrets = "";
+
+  /** Why the API server rejects objects; empty if it accepts them. */
+  public String rejection = "";
+
+  public final TreeSet<String> images = new TreeSet<>();
+  private final TreeMap<String, String> labels = new TreeMap<>();
+  private final List<String> taints = new ArrayList<>();
+  private String annotation = "";
+  private String dns = "{\"data\":{\"Corefile\":\"forward . /etc/resolv.conf\"}}";
+  private boolean hasObjects;
+  private boolean hasRelease;
+  private final TempMachine machine;
+
+  public FakeKubernetes(TempMachine machine) {
+    this.machine = machine;
+  }
+
+  public CommandResult run(List<String> argv) throws IOException {
+    switch (argv.get(0)) {
+      case "tar" -> {
+        return new CommandResult(imageIndex.isEmpty() ? 2 : 0, imageIndex);
+      }
+      case "ctr" -> images.add("docker.io/lab/zookeeper:3.9");
+      case "kubeadm" -> {
+        if (argv.get(1).equals("init")) {
+          leaveRenewalIncomplete();
+        }
+        boolean joins = !argv.get(1).equals("reset");
+        for (String file : List.of("kubelet.conf", "admin.conf")) {
+          if (joins) {
+            machine.put("/etc/kubernetes/" + file, "kind: Config\n");
+          } else {
+            Files.delete(machine.at("/etc/kubernetes/" + file));
+          }
+        }
+      }
+      case "kubectl" -> {
+        if (!rejection.isEmpty()) {
+          return new CommandResult(1, rejection);
+        }
+        kubectl(argv);
+      }
+      case "env" -> hasRelease = argv.contains("helm");
+      case "ip" ->
+          // 10.244.2.0/24 through 10.77.0.12, in the byte order of the machine.
+          machine.put(ROUTES, NO_ROUTES + "eth0 0002F40A 0C004D0A 0003 0 0 0 00FFFFFF 0 0 0\n");
+      default -> throw new AssertionError("not scripted: " + argv);
+    }
+    return new CommandResult(0, "");
+  }
+
+  private void leaveRenewalIncomplete() throws IOException {
+    machine.put(KubernetesCertificates.STARTED, "");
+    for (String server :
+        List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
+      machine.put(StaticPodManifest.path(server), "metadata:\n  name: " + server + "\n");
+    }
+  }
+
+  private void kubectl(List<String> argv) {
+    switch (argv.get(3)) {
+      case "label" -> labels.put("disk", "ssd");
+      case "taint" -> taints.add(argv.get(argv.size() - 1));
+      case "annotate" -> annotation = argv.get(argv.size() - 1).replaceFirst("[^=]*=", "");
+      case "patch" -> dns = argv.get(argv.size() - 1).substring("--patch=".length());
+      case "rollout" -> {}
+      case "apply" -> hasObjects = true;
+      case "delete" -> hasObjects = false;
+      default -> throw new AssertionError("not scripted: " + argv);
+    }
+  }
+
+  public Answer answer(KubernetesQuery query) {
+    if (query instanceof KubernetesQuery.Images) {
+      return new Answer.Text(String.join("\n", images));
+    }
+    if (query instanceof KubernetesQuery.Read read && read.path().endsWith("/coredns")) {
+      return new Answer.Text(dns);
+    }
+    if (query instanceof KubernetesQuery.Differences) {
+      if (!rejection.isEmpty()) {
+        return new Answer.Failure(rejection, false);
+      }
+      return new Answer.Tree(hasObjects ? Map.of() : Map.of("ConfigMap kafka/settings", ""));
+    }
+    if (query instanceof KubernetesQuery.Objects objects && objects.kind().equals("nodes")) {
+      String taint =
+          taints.isEmpty()
+              ? ""
+              : "[{\"effect\":\"NoSchedule\",\"key\":\"dedicated\",\"value\":\"kafka\"}]";
+      String label = labels.isEmpty() ? "{}" : "{\"disk\":\"ssd\"}";
+      return new Answer.Text("w1\t" + label + "\t" + taint + "\t" + annotation);
+    }
+    if (query instanceof KubernetesQuery.Objects objects && objects.namespace().equals("pulsar")) {
+      if (objects.selector().startsWith("owner=helm") && pulsarSecrets != null) {
+        return new Answer.Text(hasRelease ? "sh.helm.release.v1.pulsar.v1\tdeployed" : "");
+      }
+      return pulsarSecrets == null
+          ? new Answer.Failure("connection refused", false)
+          : new Answer.Text(hasRelease ? "pulsar-groundwork\tr1" : pulsarSecrets);
+    }
+    return new Answer.Text(hasObjects ? "settings" : "");
+  }
+}

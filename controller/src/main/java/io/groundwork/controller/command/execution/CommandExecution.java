@@ -1,0 +1,299 @@
+package io.groundwork.controller.command.execution;
+
+import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.engine.Cancellation;
+import io.groundwork.controller.engine.Cancellation.CancelReason;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.OperationRunner;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.RunScope;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Report;
+import io.groundwork.controller.report.Report.HostStates;
+import io.groundwork.controller.report.ReportFactory;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.RunInfo;
+import io.groundwork.controller.report.Terminal;
+import io.groundwork.controller.runtime.OfferedJdks;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Problem;
+import io.groundwork.inventory.read.InventoryLoader;
+import io.groundwork.inventory.read.InventoryLoader.LoadResult;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one command: opens the report, reads the inventory, and executes the operation. */
+public final class CommandExecution {
+  private final GlobalOptions options;
+  private final CommandKind commandKind;
+  private final RunInfo run;
+  private final Cancellation cancellation = new Cancellation();
+  private @Nullable Path planFile;
+  private @Nullable OfferedJdks offeredJdks;
+
+  public CommandExecution(GlobalOptions options, CommandKind commandKind) {
+    this.options = options;
+    this.commandKind = commandKind;
+    this.run = CurrentRun.of(commandKind, options.inventory());
+  }
+
+  /** Saves the plan in this file, unless it is null. */
+  public CommandExecution savePlan(@Nullable Path file) {
+    planFile = file;
+    return this;
+  }
+
+  /** Reports invalid arguments and returns the exit code. */
+  public int refuse(String why, String next) {
+    return refuse(new InvalidInputException("invalid arguments", why, next));
+  }
+
+  /** Reports input that cannot be used and returns the exit code. */
+  public int refuse(InvalidInputException e) {
+    return withReport(
+        report -> {
+          throw e;
+        });
+  }
+
+  /** Runs the operation on the hosts of the inventory and returns the exit code. */
+  public int run(Operation operation) {
+    return withReport(report -> run(operation, report));
+  }
+
+  /** Runs the operation on hosts that are in no inventory file, and returns the exit code. */
+  public int run(Operation operation, Inventory hosts, OfferedJdks jdks) {
+    offeredJdks = jdks;
+    return withReport(
+        report -> {
+          report.mask(InventorySecrets.mask(hosts));
+          return run(operation, hosts, new ComponentRegistry(), report);
+        });
+  }
+
+  /** Waits until the user interrupts the command, but not longer than this. */
+  public void waitForInterrupt(Duration most) throws InterruptedException {
+    CountDownLatch interrupted = new CountDownLatch(1);
+    cancellation.onCancel(interrupted::countDown);
+    boolean unused = interrupted.await(most.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns whether the user has interrupted the command. */
+  public boolean isInterrupted() {
+    return cancellation.isInterrupted();
+  }
+
+  /** Runs work that needs only this machine and returns the exit code. */
+  public int runLocally(Consumer<Report> work) {
+    return withReport(
+        report -> {
+          work.accept(report);
+          return report.finish(HostStates.of(0));
+        });
+  }
+
+  /** Reads and validates the inventory without connecting to a host, and returns the exit code. */
+  public int validate() {
+    return runOffline((inventory, report) -> {});
+  }
+
+  /** Does work for a valid inventory without connecting to a host, and returns the exit code. */
+  public int runOffline(BiConsumer<Inventory, Report> work) {
+    return withReport(
+        report -> {
+          Inventory inventory =
+              new InventoryValidation(report, new ComponentRegistry())
+                  .load(file(), commandKind == CommandKind.VALIDATE);
+          if (inventory != null) {
+            work.accept(inventory, report);
+          }
+          return report.finish(HostStates.of(inventory == null ? 0 : inventory.hosts().size()));
+        });
+  }
+
+  private int run(Operation operation, Report report) {
+    ComponentRegistry componentRegistry = new ComponentRegistry();
+    Inventory inventory = new InventoryValidation(report, componentRegistry).load(file(), false);
+    if (inventory == null) {
+      return report.finish(HostStates.of(0));
+    }
+    InventorySupportFiles.report(file(), report);
+    return run(operation, inventory, componentRegistry, report);
+  }
+
+  private int run(
+      Operation operation, Inventory read, ComponentRegistry componentRegistry, Report report) {
+    Inventory inventory = options.askSudoPassword ? SudoPasswordPrompt.ask(read, report) : read;
+    RunScope scope =
+        RunScope.of(
+            inventory,
+            componentRegistry.components().keySet(),
+            options.limit,
+            options.only,
+            options.forks);
+    RunInputs runInputs =
+        RunFactory.createRunInputs(
+            inventory, componentRegistry, report, run, tcpTimeout(), offeredJdks);
+    SignalHandler.register(cancellation);
+    return report.finish(new OperationRunner(runInputs, scope, cancellation).run(operation));
+  }
+
+  /** Users wait for a status, and a machine that is away must not delay the others. */
+  private Duration tcpTimeout() {
+    boolean quick = commandKind == CommandKind.STATUS || commandKind == CommandKind.WATCH;
+    return Duration.ofSeconds(quick ? 3 : Integer.MAX_VALUE);
+  }
+
+  private int withReport(ToIntFunction<Report> work) {
+    boolean json = options.output == GlobalOptions.Output.json;
+    ReportFactory.OutputOptions outputOptions =
+        new ReportFactory.OutputOptions(
+            json,
+            !json && Terminal.isLive(),
+            Terminal.wantsColour() && !options.noColor,
+            options.verbose,
+            planFile);
+    try (Report report =
+        ReportFactory.open(
+            commandKind,
+            run,
+            outputOptions,
+            Terminal.stdout(),
+            LocalDirectories.runs(),
+            ProcessStart.nanos())) {
+      return executeAndReportErrors(work, report);
+    }
+  }
+
+  private static int executeAndReportErrors(ToIntFunction<Report> work, Report report) {
+    try {
+      return work.applyAsInt(report);
+    } catch (InvalidInputException e) {
+      report.add(e.failure());
+    } catch (RuntimeException | Error e) {
+      report.add(
+          new Event.Failed(
+              null,
+              "internal error",
+              CrashReport.message(e, report::sanitize),
+              "Please report this error and attach the file.",
+              ExitCodes.INTERNAL_ERROR));
+    }
+    return report.finish(HostStates.of(0));
+  }
+
+  private Path file() {
+    String inventory = options.inventory();
+    if (inventory == null) {
+      throw new InvalidInputException(
+          "no inventory",
+          "this directory has no hosts.yaml, and -i FILE is missing",
+          "Run 'groundwork init' to create one, or give the file with -i.");
+    }
+    try {
+      return Path.of(inventory);
+    } catch (InvalidPathException e) {
+      throw new InvalidInputException(
+          "-i " + inventory,
+          "not a valid file name on this system: " + e.getReason(),
+          "Use another file name, or set a locale that supports these characters"
+              + " (LC_ALL=C.UTF-8).");
+    }
+  }
+
+  /**
+   * Handles Ctrl-C, SIGTERM and SIGHUP. After the first signal, every host completes its current
+   * resource and the summary is shown. The second signal ends the program immediately.
+   */
+  private static final class SignalHandler {
+    private static final List<String> SIGNALS = List.of("INT", "TERM", "HUP");
+
+    private SignalHandler() {}
+
+    static void register(Cancellation cancellation) {
+      AtomicInteger count = new AtomicInteger();
+      InvocationHandler onSignal =
+          (proxy, method, arguments) -> {
+            if (count.incrementAndGet() > 1) {
+              Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
+            }
+            Terminal.warn(
+                "interrupted: each host finishes its current step; press Ctrl-C again to"
+                    + " quit immediately");
+            // Cancelling may take time. The signal thread must stay free for a second signal.
+            new Thread(() -> cancellation.cancel(CancelReason.INTERRUPTED), "interrupt").start();
+            return null;
+          };
+      // By reflection, because the compiler's warning about these classes cannot be suppressed.
+      try {
+        Class<?> signal = Class.forName("sun.misc.Signal");
+        Class<?> type = Class.forName("sun.misc.SignalHandler");
+        Object handler = Proxy.newProxyInstance(null, new Class<?>[] {type}, onSignal);
+        for (String name : SIGNALS) {
+          signal
+              .getMethod("handle", signal, type)
+              .invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+        }
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot handle signals", e);
+      }
+    }
+  }
+
+  /** Reads the inventory, validates it with every component, and reports all problems. */
+  private static final class InventoryValidation {
+    private final Report report;
+    private final ComponentRegistry componentRegistry;
+
+    InventoryValidation(Report report, ComponentRegistry componentRegistry) {
+      this.report = report;
+      this.componentRegistry = componentRegistry;
+    }
+
+    /**
+     * Returns the inventory, or null if it has errors. Its secrets are masked from here on.
+     *
+     * @param checkFiles whether to warn of missing files; an installation reports them itself
+     */
+    @Nullable Inventory load(Path file, boolean checkFiles) {
+      LoadResult result =
+          InventoryLoader.load(
+              file,
+              componentRegistry.schemas(),
+              io.groundwork.inventory.read.SecretSource.ofThisMachine());
+      Inventory draft = result.draft();
+      if (draft != null) {
+        report.mask(InventorySecrets.mask(draft));
+        report.add(new Event.InventoryRead(draft.cluster()));
+        for (Component component : componentRegistry.components().values()) {
+          component.validate(draft, result.checks());
+        }
+        AcceptedLimitations.validate(
+            draft, componentRegistry.components().values(), result.checks());
+      }
+      if (draft != null && !result.hasErrors() && checkFiles) {
+        MissingFiles.report(draft, componentRegistry.components().values(), result.checks());
+      }
+      for (Problem problem : result.problems()) {
+        report.add(new Event.ProblemFound(problem));
+      }
+      return result.hasErrors() ? null : result.inventory();
+    }
+  }
+}

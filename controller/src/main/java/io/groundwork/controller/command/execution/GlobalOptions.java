@@ -1,0 +1,135 @@
+package io.groundwork.controller.command.execution;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Defines the global options. They may be given before or after the command. */
+@Command(
+    name = "groundwork",
+    description =
+        "Installs Kafka, ZooKeeper, NFS and Kubernetes on bare machines over SSH, and"
+            + " verifies the result.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "First steps:",
+      "  groundwork init root@10.0.0.11-13    create hosts.yaml for these machines",
+      "  groundwork adopt root@10.0.0.11-13   or describe the cluster that they run",
+      "  groundwork validate                  check the file",
+      "  groundwork check                     check the machines",
+      "  groundwork plan                      show what would change",
+      "  groundwork install                   apply the changes and verify them",
+      "",
+      "'groundwork COMMAND --help' describes a command and shows examples.",
+      "",
+      "Exit codes:",
+      "  0    done and verified, or nothing to do",
+      "  1    internal error",
+      "  2    plan found something to change",
+      "  3    a gate (health check) is closed, a check failed, a resource could not",
+      "       be applied, hosts have drifted, or another run holds the lock",
+      "  4    a host could not be reached or authenticated",
+      "  5    bad input: inventory, arguments, or a digest that does not match",
+      "  130  interrupted"
+    })
+public final class GlobalOptions {
+  /** The inventory's usual name. */
+  public static final String HOSTS_YAML = "hosts.yaml";
+
+  @Option(
+      names = {"-i", "--inventory"},
+      paramLabel = "FILE",
+      scope = ScopeType.INHERIT,
+      description =
+          "Inventory: a file, or a folder with several (default: hosts.yaml in the current"
+              + " directory).")
+  public @Nullable String inventory;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "HOSTS",
+      split = ",(?![^\\[]*\\])",
+      splitSynopsisLabel = ",",
+      scope = ScopeType.INHERIT,
+      description =
+          "Change only these hosts: names, roles and groups, separated by commas. Also 'k0*',"
+              + " 'k[01-05]', and '!k03' to leave one out. Groundwork still connects to the other"
+              + " members of their clusters and checks them.")
+  public List<String> limit = new ArrayList<>();
+
+  @Option(
+      names = "--only",
+      paramLabel = "COMPONENT",
+      split = ",",
+      scope = ScopeType.INHERIT,
+      description = "Work only on these components, separated by commas.")
+  public List<String> only = new ArrayList<>();
+
+  @Option(
+      names = "--forks",
+      paramLabel = "N",
+      defaultValue = "32",
+      scope = ScopeType.INHERIT,
+      description =
+          "Maximum number of hosts to work on at the same time (default: ${DEFAULT-VALUE}).")
+  int forks = 32;
+
+  @Option(
+      names = "--output",
+      paramLabel = "text|json",
+      defaultValue = "text",
+      scope = ScopeType.INHERIT,
+      description =
+          "Output format: text, or json with one object per line (default:" + " ${DEFAULT-VALUE}).")
+  public Output output = Output.text;
+
+  @Option(
+      names = "--no-color",
+      scope = ScopeType.INHERIT,
+      description = "Disable colors. The environment variable NO_COLOR has the same effect.")
+  boolean noColor;
+
+  @Option(
+      names = "-v",
+      scope = ScopeType.INHERIT,
+      description = "Show every resource, check and diagnosis, and what each host is doing.")
+  boolean verbose;
+
+  @Option(
+      names = "--ask-sudo-password",
+      scope = ScopeType.INHERIT,
+      description =
+          "Prompt once for the sudo password. It is used for all hosts without one in the"
+              + " inventory.")
+  public boolean askSudoPassword;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Show this help.")
+  boolean help;
+
+  @Option(
+      names = {"-V", "--version"},
+      versionHelp = true,
+      description = "Show the version.")
+  boolean version;
+
+  /** Returns the inventory as typed, or hosts.yaml if the current directory has one, or null. */
+  public @Nullable String inventory() {
+    return inventory == null && Files.exists(Path.of(HOSTS_YAML)) ? HOSTS_YAML : inventory;
+  }
+
+  /** Output formats. The constants are spelled as users type them. */
+  public enum Output {
+    text,
+    json
+  }
+}

@@ -1,0 +1,71 @@
+package io.groundwork.controller.command.execution;
+
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Component;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Host.Ssh.Bastion;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.LocalPaths;
+import io.groundwork.inventory.Problems;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns of key files and archives that are not on this machine. They are only warnings, because a
+ * file may be validated on another machine than the one that installs.
+ */
+final class MissingFiles {
+  private final Inventory inventory;
+  private final Problems problems;
+
+  private MissingFiles(Inventory inventory, Problems problems) {
+    this.inventory = inventory;
+    this.problems = problems;
+  }
+
+  /** Checks the files of a valid inventory. */
+  static void report(Inventory inventory, Collection<Component> components, Problems problems) {
+    MissingFiles files = new MissingFiles(inventory, problems);
+    for (Host host : inventory.hosts().values()) {
+      Bastion bastion = host.ssh().bastion();
+      files.check(host.ssh().config(), Path.of(""), "hosts", host.name(), "ssh", "config");
+      files.check(host.ssh().key(), Path.of(""), "hosts", host.name(), "ssh", "key");
+      if (bastion != null) {
+        files.check(bastion.key(), Path.of(""), "hosts", host.name(), "ssh", "bastion", "key");
+      }
+      for (Component component : components) {
+        if (host.has(component.schema().name())) {
+          files.checkArchives(component, host);
+        }
+      }
+    }
+  }
+
+  private void checkArchives(Component component, Host host) {
+    Path folder = inventory.file().toAbsolutePath().resolveSibling("");
+    for (ArchiveSpec spec : component.requirements(inventory, host).archives()) {
+      if (!spec.location().matches("(?i)https?:.*")) {
+        check(spec.location(), folder, "hosts", host.name(), spec.component(), "archive");
+      }
+    }
+  }
+
+  private void check(@Nullable String path, Path base, String... place) {
+    if (path == null) {
+      return;
+    }
+    try {
+      Path file =
+          path.startsWith("file:") ? Path.of(URI.create(path)) : LocalPaths.resolve(path, base);
+      if (!Files.exists(file)) {
+        problems.warning(
+            file + " does not exist on this machine", "copy it there, or correct the path", place);
+      }
+    } catch (IllegalArgumentException e) {
+      problems.warning(path + " is not a valid path: " + e.getMessage(), null, place);
+    }
+  }
+}

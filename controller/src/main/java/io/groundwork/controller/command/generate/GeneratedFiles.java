@@ -1,0 +1,55 @@
+package io.groundwork.controller.command.generate;
+
+import io.groundwork.controller.report.InvalidInputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import picocli.CommandLine.Option;
+
+/**
+ * Writes generated files to the directory that the user gives. It replaces only files that
+ * Groundwork wrote.
+ */
+final class GeneratedFiles {
+  private static final String MARK = "Written by Groundwork";
+
+  @Option(
+      names = {"-o", "--output-directory"},
+      paramLabel = "DIR",
+      required = true,
+      description =
+          "Directory for the files. It is created if it is missing. Files that Groundwork wrote"
+              + " earlier are overwritten.")
+  private String directory = "";
+
+  /** Returns the directory that the user gave. */
+  Path directory() {
+    return Path.of(directory);
+  }
+
+  /** Writes a file, whose text has the mark, and returns its path. */
+  Path write(String name, String text, boolean isSecret) {
+    try {
+      Path file = Files.createDirectories(Path.of(directory)).resolve(name);
+      if (Files.exists(file) && !Files.readString(file).contains(MARK)) {
+        throw new InvalidInputException(
+            file.toString(),
+            "the file exists, and Groundwork did not write it",
+            "Move it away, or use another directory.");
+      }
+      // A new file, because an existing one may be readable for others.
+      Files.deleteIfExists(file);
+      Files.createFile(
+          file,
+          PosixFilePermissions.asFileAttribute(
+              PosixFilePermissions.fromString(isSecret ? "rw-------" : "rw-r--r--")));
+      return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException | InvalidPathException e) {
+      throw new InvalidInputException(
+          "-o " + directory, "cannot be written: " + e, "Use another directory.");
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.groundwork.controller.command.generate;
+
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.ComponentRegistry;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
+import io.groundwork.controller.component.kubernetes.ManifestFile;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Report;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.inventory.Inventory;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code groundwork manifests}. */
+@Command(
+    name = "manifests",
+    description = {
+      "Writes the Kubernetes manifests of the inventory to files. Connects to no host.",
+      "",
+      "They are what 'install' applies: volumes, ZooKeeper, Kafka, its console and Pulsar."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  groundwork manifests -i hosts.yaml -o manifests",
+      "  kubectl apply --server-side -f manifests"
+    })
+public final class ManifestsCommand implements Callable<Integer> {
+  @ParentCommand private GlobalOptions options = new GlobalOptions();
+
+  @Mixin private GeneratedFiles generated = new GeneratedFiles();
+
+  @Override
+  public Integer call() {
+    return new CommandExecution(options, CommandKind.REPORT).runOffline(this::write);
+  }
+
+  private void write(Inventory inventory, Report report) {
+    int written = 0;
+    for (Component component : new ComponentRegistry().components().values()) {
+      if (component instanceof KubernetesWorkload workload) {
+        for (ManifestFile manifest : workload.manifests(inventory)) {
+          Path file = generated.write(manifest.name(), manifest.text(), manifest.isSecret());
+          report.add(new Event.Note(null, component.schema().name(), "wrote " + file));
+          written++;
+        }
+      }
+    }
+    if (written == 0) {
+      throw new InvalidInputException(
+          "no manifests",
+          "no host of the inventory has a role for pods, such as kubernetes-kafka",
+          "Add one: docs/kubernetes-workloads.md shows how.");
+    }
+  }
+}

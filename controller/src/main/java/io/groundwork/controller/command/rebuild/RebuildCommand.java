@@ -1,0 +1,94 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.TerminalPrompt;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.ssh.SshHostKeys;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code groundwork rebuild}. */
+@Command(
+    name = "rebuild",
+    description = {
+      "Brings a reinstalled machine back into its cluster.",
+      "",
+      "The host keeps its old ids, and its data if the disk survived. rebuild first checks that"
+          + " the cluster can do without the host. It accepts the new host key only if you give"
+          + " the fingerprint that you read on the machine itself. It finishes when all"
+          + " partitions are in sync again. It changes no other host, except that the members of an"
+          + " encrypted cluster restart to lock out the old key.",
+      "",
+      "With components.security, it then locks the machine's old key out: all members restart twice,"
+          + " one at a time. If that is not safe now, it says that the key is still valid."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  groundwork rebuild -i hosts.yaml --host node2",
+      "    shows the known and the presented keys, and the next command (exit code 4)",
+      "  groundwork rebuild -i hosts.yaml --host node2 --host-key SHA256:n7Iq...",
+      "",
+      "To show the fingerprints, run this on the machine's console:",
+      "  for f in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $f; done"
+    })
+public final class RebuildCommand implements Callable<Integer> {
+  @ParentCommand private GlobalOptions options = new GlobalOptions();
+
+  @Option(
+      names = "--host",
+      paramLabel = "NAME",
+      required = true,
+      description = "Name of the host in the inventory.")
+  private String host = "";
+
+  @Option(
+      names = "--host-key",
+      paramLabel = "SHA256:...",
+      description = "Fingerprint of the new host key, as read on the machine itself.")
+  private @Nullable String fingerprint;
+
+  @Option(
+      names = "--lose",
+      paramLabel = "TOPIC",
+      split = ",",
+      description =
+          "Topics whose data may be lost, separated by commas. Required only if no other broker"
+              + " has the data; rebuild then names the topics.")
+  private Set<String> lose = Set.of();
+
+  @Option(
+      names = "--dry-run",
+      description = "Show the plan and change nothing. Exit code 2 if something would change.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--yes",
+      description =
+          "Do not ask if the host gets edits that the others do not have yet. Scripts without a terminal are not asked.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    CommandExecution commandExecution =
+        new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (!options.limit.isEmpty() || !options.only.isEmpty()) {
+      return commandExecution.refuse(
+          "--limit and --only are not supported by rebuild",
+          "Remove these options. rebuild changes only the host that --host names, with all of"
+              + " its components.");
+    }
+    UserConsent consent =
+        TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
+    return commandExecution.run(
+        new RebuildOperation(
+            new RebuildOperation.RebuildOptions(host, fingerprint, lose, dryRun, consent),
+            new SshHostKeys()));
+  }
+}

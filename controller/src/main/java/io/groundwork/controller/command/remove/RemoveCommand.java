@@ -1,0 +1,142 @@
+package io.groundwork.controller.command.remove;
+
+import io.groundwork.controller.command.execution.ByteRate;
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.TerminalPrompt;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.ssh.SshReachability;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code groundwork remove}. */
+@Command(
+    name = "remove",
+    description = {
+      "Removes a host from its clusters, or deletes a topic.",
+      "",
+      "With --host: moves its partitions to the other brokers, removes it from the ZooKeeper ensemble or from Kafka's"
+          + " controllers, stops its units, and uninstalls what the clusters needed on it. Refuses"
+          + " if data or the quorum would be lost.",
+      "",
+      "Keep the host in the inventory until this command has finished, then delete it there."
+          + " What its other roles need stays installed.",
+      "",
+      "Data and logs on the host are kept, unless you use --delete-data and confirm it with the"
+          + " host's name. They are deleted last, when the clusters no longer know the host.",
+      "",
+      "If the machine is permanently lost, use --gone. The command then refuses if the machine"
+          + " still answers, if a partition has its only in-sync replica there, or if the"
+          + " ensemble or the controllers would lose their majority. It changes nothing"
+          + " on the machine itself.",
+      "",
+      "With components.security, it finally locks the host's key out: the other members restart"
+          + " twice, one at a time. If that is not safe now, it says that the key is still valid.",
+      "",
+      "You can press Ctrl-C at any time: the same command continues from there.",
+      "",
+      "With --topic: shows the topic's size, its last write and its readers, then deletes it with its messages. Refuses while it is read or written. Nothing else deletes a topic."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  groundwork remove --host node5 -i hosts.yaml --dry-run",
+      "  groundwork remove --host node5 -i hosts.yaml --throttle 100MB/s",
+      "  groundwork remove --host node5 -i hosts.yaml --yes",
+      "  groundwork remove --host node5 -i hosts.yaml --delete-data",
+      "    asks for the host's name; in scripts: --delete-data node5 --yes",
+      "  groundwork remove --host node5 --gone -i hosts.yaml --dry-run",
+      "  groundwork remove --host node5 --gone -i hosts.yaml",
+      "    if node5 is permanently lost",
+      "  groundwork remove --topic clicks -i hosts.yaml --dry-run"
+    })
+public final class RemoveCommand implements Callable<Integer> {
+  @ParentCommand private GlobalOptions options = new GlobalOptions();
+
+  @Option(names = "--host", paramLabel = "NAME", description = "Name of the host in the inventory.")
+  private @Nullable String host;
+
+  @Option(
+      names = "--topic",
+      paramLabel = "NAME",
+      description = "Name of the Kafka topic to delete.")
+  private @Nullable String topic;
+
+  @Option(
+      names = "--throttle",
+      paramLabel = "RATE",
+      defaultValue = ByteRate.THROTTLE,
+      converter = ByteRate.class,
+      description =
+          "Maximum rate at which each broker sends and receives data for the moves (default:"
+              + " ${DEFAULT-VALUE}).")
+  private long throttle;
+
+  @Option(
+      names = "--dry-run",
+      description = "Show the plan and change nothing. Exit code 2 if something would change.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--delete-data",
+      arity = "0..1",
+      fallbackValue = "",
+      paramLabel = "NAME",
+      description =
+          "Also delete data and logs on the host. Confirm with the host's name; without it, the"
+              + " command asks for the name.")
+  private @Nullable String deleteData;
+
+  @Option(
+      names = "--gone",
+      description =
+          "The machine is permanently lost: the other brokers copy its partitions from their own"
+              + " replicas, and the other hosts remove it from their configuration.")
+  private boolean gone;
+
+  @Option(
+      names = "--yes",
+      description = "Do not ask for confirmation. Required if there is no terminal.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    CommandExecution commandExecution =
+        new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (topic != null) {
+      return host != null || gone || deleteData != null
+          ? commandExecution.refuse(
+              "--topic cannot be used with --host, --gone or --delete-data",
+              "Remove either a topic or a host.")
+          : commandExecution.run(
+              new RemoveTopicOperation(topic, dryRun, TerminalPrompt.consent(yes)));
+    }
+    if (host == null) {
+      return commandExecution.refuse(
+          "--host or --topic is missing", "Name what to remove: --host NAME, or --topic NAME.");
+    }
+    RemoveOperation.RemoveOptions removeOptions =
+        new RemoveOperation.RemoveOptions(
+            host, throttle, dryRun, dataDeletionConsent(), TerminalPrompt.consent(yes));
+    if (gone && deleteData != null) {
+      return commandExecution.refuse(
+          "--gone and --delete-data cannot be used together",
+          "Remove one of these options. Data on a lost machine cannot be deleted.");
+    }
+    return commandExecution.run(
+        gone
+            ? RemoveOperation.ofDeadHost(removeOptions, new SshReachability())
+            : new RemoveOperation(removeOptions));
+  }
+
+  private @Nullable DataDeletionConsent dataDeletionConsent() {
+    if (deleteData == null) {
+      return null;
+    }
+    return new DataDeletionConsent(
+        deleteData.isEmpty() ? null : deleteData, TerminalPrompt::hostToDelete);
+  }
+}

@@ -1,0 +1,66 @@
+package io.groundwork.controller.command.status;
+
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.command.execution.LocalDirectories;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.history.RunLogs;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Shows how the running clusters are. Only reads. */
+@Command(
+    name = "status",
+    description = {
+      "Shows on one screen how the clusters are. Changes nothing.",
+      "",
+      "Shows members that are away, partitions that lack replicas, the space on data disks, and"
+          + " which host may stop now. Exit code 3 if something needs attention."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  groundwork status -i hosts.yaml",
+      "  groundwork status -i hosts.yaml --watch",
+      "  groundwork status -i hosts.yaml --plan",
+      "  groundwork status -i hosts.yaml --only kafka"
+    })
+public final class StatusCommand implements Callable<Integer> {
+  private static final Duration BETWEEN = Duration.ofSeconds(2);
+
+  @ParentCommand private GlobalOptions options = new GlobalOptions();
+
+  @Option(
+      names = "--watch",
+      description = "Show it again every few seconds, until interrupted with Ctrl-C.")
+  private boolean watch;
+
+  @Option(names = "--plan", description = "Also show what install would change. Takes longer.")
+  private boolean plan;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    StatusOperation operation = new StatusOperation(plan, new RunLogs(LocalDirectories.runs()));
+    if (!watch) {
+      return new CommandExecution(options, CommandKind.STATUS).run(operation);
+    }
+    while (true) {
+      // Connects anew each time, so that hosts that come back are seen.
+      CommandExecution look = new CommandExecution(options, CommandKind.WATCH);
+      int exit = look.run(operation);
+      if (exit == ExitCodes.BAD_INPUT || exit == ExitCodes.INTERNAL_ERROR) {
+        return exit;
+      }
+      look.waitForInterrupt(BETWEEN);
+      if (look.isInterrupted()) {
+        return ExitCodes.INTERRUPTED;
+      }
+      ProcessStart.restart();
+    }
+  }
+}

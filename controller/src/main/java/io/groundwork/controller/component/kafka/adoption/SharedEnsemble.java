@@ -1,0 +1,89 @@
+package io.groundwork.controller.component.kafka.adoption;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.MigrationQuery;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.report.Format;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds out whether other programs than the brokers use the ZooKeeper ensemble. */
+public record SharedEnsemble(
+    FormerCluster cluster, Questions questions, AdoptionFindings findings) {
+  private static final String CHECK = "shared-zookeeper";
+  private static final String CONSEQUENCE =
+      "with the brokers' ensemble, Groundwork would restart, upgrade and in the end retire theirs";
+
+  /**
+   * @param isAccepted whether the data of others are only a warning
+   */
+  public void check(boolean isAccepted) {
+    if (cluster.brokers().isEmpty() || cluster.zookeepers().isEmpty()) {
+      return;
+    }
+    List<String> znodes = otherZnodes();
+    List<String> clients = otherClients();
+    String connected = clients.isEmpty() ? "" : "clients from " + Format.shortList(clients);
+    String seen =
+        "ZooKeeper has "
+            + (znodes.isEmpty() ? "" : "znodes of others: " + Format.shortList(znodes))
+            + (znodes.isEmpty() || clients.isEmpty() ? "" : "; and ")
+            + connected;
+    if (!znodes.isEmpty() && !isAccepted) {
+      findings.refuse(
+          null,
+          "shared ensemble",
+          seen + "; " + CONSEQUENCE,
+          "Move the other programs to an ensemble of their own, and delete their znodes. Or take"
+              + " it over for all of them: add --shared-zookeeper.");
+    } else if (!znodes.isEmpty() || !clients.isEmpty()) {
+      findings.warn(
+          null,
+          CHECK,
+          seen,
+          CONSEQUENCE,
+          "Tell their owners before install, and before a migration to controllers.");
+    }
+  }
+
+  private List<String> otherZnodes() {
+    FoundMember broker = cluster.brokers().get(0);
+    String id = broker.clusterId();
+    Answer answer =
+        id == null
+            ? new Answer.Failure("meta.properties of " + broker + " has no cluster.id", false)
+            : questions.ask(
+                broker.host(),
+                new MigrationQuery.OtherZnodes(cluster.ensemble(), id, Questions.MILLIS));
+    if (answer instanceof Answer.Text others) {
+      return others.text().isEmpty() ? List.of() : List.of(others.text().split(",", -1));
+    }
+    findings.warn(
+        null,
+        CHECK,
+        "it is unknown whether others keep data in ZooKeeper: " + Verdict.closed(answer).why(),
+        CONSEQUENCE,
+        "Look at its top znodes yourself: zkCli.sh ls /");
+    return List.of();
+  }
+
+  private List<String> otherClients() {
+    Set<String> clients = new TreeSet<>();
+    for (FoundMember member : cluster.zookeepers()) {
+      FormerQuery.Clients query =
+          new FormerQuery.Clients(cluster.clientAddress(member).port(), Questions.MILLIS);
+      questions
+          .require(member.host(), query, Answer.Text.class, "ZooKeeper's clients")
+          .text()
+          .lines()
+          .forEach(clients::add);
+    }
+    clients.removeIf(
+        address ->
+            FormerHost.isLoopback(address)
+                || cluster.hosts().stream().anyMatch(h -> h.isAt(address)));
+    return List.copyOf(clients);
+  }
+}

@@ -1,0 +1,22 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.controller.component.NodeChanges;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import java.time.Duration;
+
+/** A step that consists of one request to a control plane. */
+record ClusterChange(String name, Duration timeout, String controlPlane, KubernetesQuery query)
+    implements Step {
+  @Override
+  public String component() {
+    return KubeNode.NAME;
+  }
+
+  @Override
+  public Verdict run(NodeChanges nodeChanges) {
+    return Verdict.ofText(nodeChanges.change(controlPlane, query));
+  }
+}

@@ -1,0 +1,184 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.PodSubnet;
+import io.groundwork.inventory.value.Cidr;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Refuses edits of what was fixed when a node joined its cluster: its name, its role and the
+ * networks. It reads the node's files, so it needs no API server. What they do not show is not
+ * compared.
+ */
+public final class ClusterEdits {
+  static final String PLUGINS = "/etc/cni/net.d/10-groundwork.conflist";
+
+  /** The kubelet creates this certificate at its first start, for the name NODE@TIME. */
+  static final String KUBELET = "/var/lib/kubelet/pki/kubelet.crt";
+
+  static final String API_SERVER = "/etc/kubernetes/pki/apiserver.crt";
+  static final String SERVICES = argument("kube-apiserver", "service-cluster-ip-range");
+  static final String PODS = argument("kube-controller-manager", "cluster-cidr");
+  static final String ALLOCATES = argument("kube-controller-manager", "allocate-node-cidrs");
+  static final String ENDPOINT = "/etc/kubernetes/admin.conf#    server: https://";
+
+  private static final Pattern SUBNET = Pattern.compile("\"subnet\": \"([^\"]+)\"");
+  private static final Pattern NODE = Pattern.compile("CN=([^@,]+)@\\d+");
+  private static final String NEW_CLUSTER =
+      " Another value needs a new cluster: reset --delete-data with the former inventory deletes"
+          + " this one.";
+
+  private final KubernetesCluster cluster;
+  private final KubeNode node;
+  private final HostCheck check;
+
+  ClusterEdits(KubernetesCluster cluster, KubeNode node, Findings findings) {
+    this.cluster = cluster;
+    this.node = node;
+    this.check = new HostCheck(findings, node.name(), "cluster-edit");
+  }
+
+  private static String argument(String server, String name) {
+    return "/etc/kubernetes/manifests/" + server + ".yaml#    - --" + name + "=";
+  }
+
+  public static Stream<String> evidence() {
+    return Stream.of(PLUGINS, KUBELET, API_SERVER, SERVICES, PODS, ALLOCATES, ENDPOINT);
+  }
+
+  void check() {
+    joinedName().ifPresent(this::identity);
+    network(SERVICES, "service_network", cluster.settings().serviceNetwork());
+    network(PODS, "pod_network", cluster.settings().podNetwork());
+    podsOfNode();
+    value(ENDPOINT)
+        .filter(present -> !present.equals(cluster.endpoint()))
+        .ifPresent(
+            present ->
+                check.warning(
+                    "the cluster's endpoint is "
+                        + present
+                        + ", the inventory has "
+                        + cluster.endpoint(),
+                    "only nodes that join use the new one, and it must be in the certificates of the"
+                        + " API servers",
+                    "Set kubeadm.cluster.endpoint: " + present + "."));
+  }
+
+  private void identity(String name) {
+    boolean isControlPlane = node.has(API_SERVER);
+    String rejoin =
+        isControlPlane
+            ? ""
+            : " To change it, run remove --host with the former inventory, then install with this one.";
+    if (!name.equals(KubeNode.nodeName(node.host()))) {
+      check.error(
+          "the machine is the node " + name + ", the inventory calls it " + node.name(),
+          "a node cannot be renamed: its credentials, pods and volumes belong to its name",
+          "Call the host " + name + "." + rejoin);
+    }
+    if (isControlPlane != node.settings().controlPlane()) {
+      check.error(
+          "the machine has joined as a " + (isControlPlane ? "control plane" : "worker"),
+          "a node keeps the role with which it has joined",
+          "Set kubeadm.node: " + (isControlPlane ? "control-plane." : "worker.") + rejoin);
+    }
+  }
+
+  /** A cluster with IPv4 and IPv6 has two networks, of which the inventory can name one. */
+  private void network(String argument, String setting, Cidr wanted) {
+    value(argument)
+        .filter(present -> Arrays.stream(present.split(",")).noneMatch(each -> is(each, wanted)))
+        .ifPresent(
+            present ->
+                check.error(
+                    "the cluster's " + setting + " is " + present + ", the inventory has " + wanted,
+                    "running pods and services keep their addresses, and would be unreachable",
+                    "Set kubeadm.cluster." + setting + ": " + present + "." + NEW_CLUSTER));
+  }
+
+  private static boolean is(String text, Cidr wanted) {
+    try {
+      Cidr present = Cidr.parse(text);
+      return present.prefix() == wanted.prefix() && present.overlaps(wanted);
+    } catch (IllegalArgumentException e) {
+      return true; // Someone has written the argument in another form, which shows nothing.
+    }
+  }
+
+  private void podsOfNode() {
+    Optional<String> present = content(PLUGINS).flatMap(text -> group(SUBNET, text));
+    Cidr wanted = PodSubnet.of(cluster.settings(), node.host());
+    if (!cluster.settings().usesRoutes()) {
+      if (present.isPresent()) {
+        otherPodNetwork("routes between the nodes", "a manifest", "Remove");
+      }
+    } else if (present.isEmpty()) {
+      if (value(ALLOCATES).equals(Optional.of("true"))) {
+        otherPodNetwork("a manifest", "none", "Restore");
+      }
+    } else if (wanted != null && !is(present.get(), wanted)) {
+      check.error(
+          "the pods on this node have " + present.get() + ", the inventory gives them " + wanted,
+          "running pods keep their addresses, and would be unreachable",
+          "Restore the host's address and pod_network, or set hosts."
+              + node.name()
+              + ".kubeadm.pods: "
+              + present.get()
+              + ".");
+    }
+  }
+
+  private void otherPodNetwork(String present, String wanted, String verb) {
+    check.error(
+        "the cluster connects its pods with " + present + ", the inventory has " + wanted,
+        "pods of two pod networks do not reach each other",
+        verb + " kubeadm.cluster.network." + NEW_CLUSTER);
+  }
+
+  private Optional<String> joinedName() {
+    return content(KUBELET).flatMap(ClusterEdits::subject).flatMap(name -> group(NODE, name));
+  }
+
+  private static Optional<String> subject(String certificates) {
+    try {
+      X509Certificate first =
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificate(
+                      new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)));
+      return Optional.of(first.getSubjectX500Principal().getName());
+    } catch (CertificateException e) {
+      return Optional.empty(); // The kubelet is writing it.
+    }
+  }
+
+  private static Optional<String> group(Pattern pattern, String text) {
+    Matcher found = pattern.matcher(text);
+    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+  }
+
+  /** Returns the rest of the last line that begins with the text after # in the path. */
+  private Optional<String> value(String evidence) {
+    int beginning = evidence.length() - evidence.indexOf('#') - 1;
+    return content(evidence)
+        .flatMap(text -> text.lines().reduce((first, last) -> last))
+        .map(line -> line.substring(beginning).strip());
+  }
+
+  private Optional<String> content(String path) {
+    return Optional.ofNullable(node.facts().files().get(path)).map(FileFact::content);
+  }
+}

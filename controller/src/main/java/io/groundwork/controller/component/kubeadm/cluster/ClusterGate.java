@@ -1,0 +1,70 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A gate that asks the cluster with the kubectl of a control plane node. */
+interface ClusterGate extends Gate {
+  int MILLIS = 20_000;
+  String SYSTEM = "kube-system";
+  String KUBELET = "kubelet.service";
+
+  /** Returns the name of the host that is asked. */
+  String controlPlane();
+
+  @Override
+  default String component() {
+    return KubeNode.NAME;
+  }
+
+  /** Allows for images that are pulled over a slow connection. */
+  @Override
+  default Duration timeout() {
+    return Duration.ofMinutes(5);
+  }
+
+  @Override
+  default Suspect suspect() {
+    return suspect(controlPlane());
+  }
+
+  /** Returns the service to diagnose on a control plane. */
+  static Suspect suspect(String controlPlane) {
+    return new Suspect(controlPlane, KUBELET, KubernetesCluster.API_PORT, "/var/lib/etcd");
+  }
+
+  /** Returns the verdict on the objects of a kind, of which each has a value for each column. */
+  default Verdict evaluate(
+      NodeQueries nodeQueries,
+      String kind,
+      String selector,
+      List<String> columns,
+      Function<List<List<String>>, Verdict> evaluation) {
+    KubernetesQuery.Objects query =
+        new KubernetesQuery.Objects(kind, SYSTEM, selector, columns, MILLIS);
+    Answer answer = nodeQueries.ask(controlPlane(), query);
+    if (!(answer instanceof Answer.Text table)) {
+      return Verdict.closed(answer);
+    }
+    // The last values of a line may be missing.
+    return evaluation.apply(
+        table
+            .text()
+            .lines()
+            .map(line -> List.of((line + "\t".repeat(columns.size())).split("\t", -1)))
+            .toList());
+  }
+
+  /** Joins the reasons why a gate is closed. */
+  static Verdict.NotYet notYet(List<String> reasons) {
+    return new Verdict.NotYet(reasons.stream().distinct().collect(Collectors.joining("; ")));
+  }
+}

@@ -1,0 +1,214 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.resource.ContainerImages;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.KubernetesNodeLabels;
+import io.groundwork.agent.resource.KubernetesObjects;
+import io.groundwork.agent.resource.PodRoutes;
+import io.groundwork.agent.resource.ProgramFile;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.Templates;
+import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.NameServers;
+import io.groundwork.controller.component.kubeadm.node.PodSubnet;
+import io.groundwork.controller.component.kubeadm.node.TemplateModels;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.value.Cidr;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Defines how prepared machines become a cluster, and in which order: see {@link #all()}. */
+public final class ClusterPhases {
+  private static final String NETWORK_UNIT = "groundwork-pod-network.service";
+  private static final int SHORT = 12;
+
+  private final PlanContext planContext;
+  private final KubernetesCluster cluster;
+  private final boolean isReverted;
+  private final Host first;
+
+  private ClusterPhases(PlanContext planContext, KubernetesCluster cluster, boolean isReverted) {
+    this.planContext = planContext;
+    this.cluster = cluster;
+    this.isReverted = isReverted;
+    this.first = cluster.controlPlane();
+  }
+
+  /**
+   * Returns the phases; none if Groundwork only prepares the machines, or if no control plane can
+   * be asked in a run that only reads.
+   *
+   * @param isReverted whether the phases are reverted, in reverse order
+   */
+  public static List<Phase> of(PlanContext planContext, boolean isReverted) {
+    return KubernetesCluster.of(planContext)
+        .filter(cluster -> planContext.facts().containsKey(cluster.controlPlane().name()))
+        .map(cluster -> new ClusterPhases(planContext, cluster, isReverted).all())
+        .orElse(List.of());
+  }
+
+  /** Control planes join one at a time, because etcd accepts one new member at a time. */
+  private List<Phase> all() {
+    List<Host> nodes = planContext.hostsWith(KubeNode.NAME);
+    List<Phase> phases = new ArrayList<>();
+    if (!cluster.settings().images().isEmpty()) {
+      phases.add(phase("Images", nodes, host -> images(planContext, cluster), List.of()));
+    }
+    for (Host each : present(cluster.controlPlanes())) {
+      String title = each.equals(first) ? "Create" : "Join";
+      phases.add(phase(title, List.of(each), this::member, List.of(new ControlPlaneReady(each))));
+    }
+    Gate joined = new NodesReady(first.name(), nodes, true);
+    phases.add(phase("Join", present(cluster.workers()), this::member, List.of(joined)));
+    phases.add(
+        phase(
+            "Network",
+            nodes,
+            this::network,
+            List.of(
+                new NodesReady(first.name(), nodes, false),
+                new PodsConnected(first.name(), nodes, node(first).sandboxImage()))));
+    return phases;
+  }
+
+  private static Phase phase(
+      String title, List<Host> hosts, Function<Host, List<Resource>> resources, List<Gate> gates) {
+    Map<String, List<Resource>> work = new LinkedHashMap<>();
+    hosts.forEach(host -> work.put(host.name(), resources.apply(host)));
+    return new Phase(KubeNode.NAME, title, work).withGates(gates);
+  }
+
+  private List<Host> present(List<Host> hosts) {
+    return hosts.stream().filter(host -> planContext.facts().containsKey(host.name())).toList();
+  }
+
+  private KubeNode node(Host host) {
+    return KubeNode.of(planContext, host);
+  }
+
+  static List<Resource> images(PlanContext planContext, KubernetesCluster cluster) {
+    List<Resource> images = new ArrayList<>();
+    for (SourceFile each : cluster.settings().images()) {
+      ArchiveFile file = planContext.archive(each.file());
+      images.add(new ContainerImages(file.name(), file.algorithm(), file.digest(), file.size()));
+    }
+    return images;
+  }
+
+  private List<Resource> member(Host host) {
+    KubeNode node = node(host);
+    boolean creates = host.equals(first);
+    boolean needsCertificates = !creates && node.settings().controlPlane();
+    List<Resource> work = new ArrayList<>();
+    if (isReverted && node.has(ClusterUpgrade.SNAPSHOTS.path())) {
+      work.add(ClusterUpgrade.SNAPSHOTS);
+    }
+    if (isReverted && cluster.settings().usesRoutes()) {
+      // Removed only after the node has left the cluster, because pods need it to end.
+      work.add(plugins(host));
+    }
+    work.add(
+        new KubernetesMember(
+            new KubeadmConfig(cluster, node, !creates).text(),
+            node.settings().controlPlane(),
+            KernelRequirements.ignored(host),
+            node.criSocket(),
+            creates ? "" : first.name(),
+            needsCertificates ? new KubeadmConfig(cluster, node(first), false).text() : "",
+            Map.of()));
+    if (creates) {
+      work.addAll(NameServers.resources(planContext, node));
+    }
+    return work;
+  }
+
+  private List<Resource> network(Host host) {
+    List<Resource> work = new ArrayList<>();
+    SourceFile manifest = cluster.settings().network();
+    if (manifest == null) {
+      work.addAll(routes(host));
+    } else if (host.equals(first)) {
+      work.addAll(objects(planContext.archive(manifest.file())));
+    }
+    if (host.equals(first)) {
+      work.addAll(labels());
+    }
+    return work;
+  }
+
+  /** Returns the manifest of the pod network, in a directory that is named after its digest. */
+  private static List<Resource> objects(ArchiveFile file) {
+    String directory =
+        KubernetesCluster.manifests() + "/network-" + file.digest().substring(0, SHORT);
+    String name = "network.yaml";
+    return List.of(
+        new Directory(KubernetesCluster.manifests(), "root", "root", "0700", false),
+        new ProgramFile(
+            directory, name, false, file.name(), file.algorithm(), file.digest(), file.size()),
+        new KubernetesObjects("pod network", "", directory + "/" + name));
+  }
+
+  private List<Resource> routes(Host host) {
+    Map<String, String> gateways = new TreeMap<>();
+    for (Host other : planContext.inventory().with(KubeNode.NAME)) {
+      if (!other.equals(host)) {
+        gateways.put(pods(other), other.address());
+      }
+    }
+    String all = cluster.settings().podNetwork().text();
+    TemplateModels.PodNetwork model = new TemplateModels.PodNetwork(all, pods(host), gateways);
+    List<Resource> work = new ArrayList<>();
+    if (!isReverted) {
+      work.add(plugins(host));
+    }
+    work.add(new Unit(NETWORK_UNIT, Templates.render("kubeadm/pod-network.service", model)));
+    work.add(new Service(NETWORK_UNIT, List.of(), "", ""));
+    work.add(new PodRoutes(all, gateways));
+    return work;
+  }
+
+  /** Returns the settings of the network plugins, which connect a pod to its node. */
+  private File plugins(Host host) {
+    String all = cluster.settings().podNetwork().text();
+    TemplateModels.PodNetwork model = new TemplateModels.PodNetwork(all, pods(host), Map.of());
+    String text = Templates.render("kubeadm/pod-network.conflist", model);
+    return new File(ClusterEdits.PLUGINS, text, "root", "root", "0644", false);
+  }
+
+  private String pods(Host host) {
+    Cidr pods = PodSubnet.of(cluster.settings(), host);
+    if (pods == null) {
+      throw new IllegalStateException(host.name() + " was accepted without a network for its pods");
+    }
+    return pods.text();
+  }
+
+  /** Returns a resource for every node, because it may have labels that are not wanted any more. */
+  private List<Resource> labels() {
+    List<Resource> labels = new ArrayList<>();
+    for (Host host : planContext.hostsWith(KubeNode.NAME)) {
+      KubeadmSettings settings = KubeNode.settings(host);
+      labels.add(
+          new KubernetesNodeLabels(
+              KubeNode.NAME, KubeNode.nodeName(host), settings.labels(), settings.taints()));
+    }
+    labels.sort(Comparator.comparing(Resource::id));
+    return labels;
+  }
+}

@@ -1,0 +1,167 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.node.EtcdUpgradeCheck;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
+import io.groundwork.controller.component.kubeadm.node.NameServers;
+import io.groundwork.controller.component.kubeadm.node.NodeVersion;
+import io.groundwork.inventory.value.Cidr;
+import io.groundwork.inventory.value.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether the machines can become the cluster of the inventory, or are its nodes already.
+ */
+public final class ClusterPreflight {
+  private static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
+  public static final String BRIDGE_PLUGIN = "/opt/cni/bin/bridge";
+  public static final String ROUTES = "/proc/net/route";
+
+  /** Columns in the table of routes. */
+  private static final int GATEWAY = 2;
+
+  private static final int MASK = 7;
+
+  private final KubernetesCluster cluster;
+  private final Findings findings;
+
+  private ClusterPreflight(KubernetesCluster cluster, Findings findings) {
+    this.cluster = cluster;
+    this.findings = findings;
+  }
+
+  public static void check(PlanContext planContext, List<KubeNode> nodes, Findings findings) {
+    Optional<KubernetesCluster> cluster = KubernetesCluster.of(planContext);
+    if (cluster.isEmpty()) {
+      return;
+    }
+    ClusterPreflight preflight = new ClusterPreflight(cluster.get(), findings);
+    Optional<Version> raisedTo =
+        new ClusterUpgrade(planContext, cluster.get()).pendingServerVersion();
+    for (KubeNode node : cluster.get().members(planContext)) {
+      new UpgradePreflight(node, findings).check(raisedTo);
+      EtcdUpgradeCheck.check(new NodeVersion(node), findings);
+    }
+    for (KubeNode node : nodes) {
+      if (node.isMember()) {
+        preflight.membership(planContext, node);
+      } else {
+        preflight.ranges(node);
+        preflight.plugins(node);
+        NameServers.check(node, findings);
+      }
+    }
+  }
+
+  /**
+   * Checks whether a node belongs to a cluster that the inventory does not describe. All nodes of a
+   * cluster have the same certificate authority.
+   */
+  public static boolean isForeign(
+      PlanContext planContext, KubernetesCluster cluster, KubeNode node) {
+    if (!planContext.facts().containsKey(cluster.controlPlane().name())) {
+      return false; // Cannot be determined in this run, which therefore changes no member.
+    }
+    KubeNode first = KubeNode.of(planContext, cluster.controlPlane());
+    return node.isMember() && !(first.isMember() && authority(first).equals(authority(node)));
+  }
+
+  private static String authority(KubeNode node) {
+    FileFact file = node.facts().files().get(AUTHORITY);
+    return file == null ? "" : file.content().strip();
+  }
+
+  private void membership(PlanContext planContext, KubeNode node) {
+    HostCheck check = new HostCheck(findings, node.name(), "same-cluster");
+    if (isForeign(planContext, cluster, node)) {
+      String first = cluster.controlPlane().name();
+      check.error(
+          node.name() + " is a node of another cluster than " + first,
+          "its certificate authority differs, or " + first + " is not a member of a cluster",
+          "Correct the inventory. If the other cluster is not needed any more, run 'kubeadm reset'"
+              + " on "
+              + node.name()
+              + ".");
+    } else {
+      check.pass("member of the cluster");
+      new ClusterEdits(cluster, node, findings).check();
+    }
+  }
+
+  /** Finds networks that would become unreachable from pods, also of other interfaces. */
+  private void ranges(KubeNode node) {
+    HostCheck check = new HostCheck(findings, node.name(), "cluster-networks");
+    Cidr pods = cluster.settings().podNetwork();
+    Cidr services = cluster.settings().serviceNetwork();
+    List<String> inside =
+        Stream.concat(
+                node.facts().addresses().stream()
+                    .filter(address -> pods.contains(address) || services.contains(address))
+                    .map(address -> "has the address " + address),
+                networks(node)
+                    .filter(network -> pods.overlaps(network) || services.overlaps(network))
+                    .map(network -> "is in the network " + network))
+            .toList();
+    if (inside.isEmpty() || node.isInterrupted()) {
+      check.pass("no interface uses " + pods + " or " + services);
+    } else {
+      check.error(
+          "the machine " + String.join(" and ", inside),
+          "pod_network "
+              + pods
+              + " and service_network "
+              + services
+              + " must not overlap with the networks of the machines",
+          "Set other networks under components.kubeadm.cluster, or remove the interface if it is"
+              + " left over from an earlier cluster.");
+    }
+  }
+
+  /**
+   * Returns the networks of the machine's interfaces. The kernel lists them as routes without a
+   * gateway, with numbers in the byte order of the machine.
+   */
+  private static Stream<Cidr> networks(KubeNode node) {
+    FileFact routes = node.facts().files().get(ROUTES);
+    return routes == null
+        ? Stream.empty()
+        : routes
+            .content()
+            .lines()
+            .map(line -> line.strip().split("\\s+"))
+            .filter(words -> words.length > MASK && words[GATEWAY].equals("00000000"))
+            .filter(words -> !words[MASK].equals("00000000"))
+            .map(words -> Cidr.parse(address(words[1]) + "/" + Long.bitCount(number(words[MASK]))));
+  }
+
+  private static long number(String hex) {
+    return Long.parseLong(hex, 16);
+  }
+
+  private static String address(String hex) {
+    long bytes = number(hex);
+    return "%d.%d.%d.%d"
+        .formatted(bytes & 0xff, bytes >> 8 & 0xff, bytes >> 16 & 0xff, bytes >> 24 & 0xff);
+  }
+
+  /** Packages bring the plugins for pod networks, archives only if there is one for them. */
+  private void plugins(KubeNode node) {
+    boolean missing =
+        node.fromArchives()
+            && node.settings().archive(Name.CNI_PLUGINS).isEmpty()
+            && !node.has(BRIDGE_PLUGIN);
+    if (missing) {
+      new HostCheck(findings, node.name(), "cni-plugins")
+          .error(
+              BRIDGE_PLUGIN + " does not exist",
+              "pods get their network from the standard CNI plugins",
+              "Add an archive with the name cni-plugins to components.kubeadm.archives.");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.inventory.Host;
+
+/** Names what the reboot of a Kubernetes node interrupts. */
+public final class NodeReboot {
+  private NodeReboot() {}
+
+  public static void check(PlanContext planContext, Host host, Findings findings) {
+    KubeNode node = KubeNode.of(planContext, host);
+    if (!node.isMember()) {
+      return;
+    }
+    String leaveOut = "leave it out: --limit '!" + host.name() + "'";
+    int controlPlanes = KubeNode.controlPlanes(planContext.inventory()).size();
+    if (NodeDrain.of(planContext, host).isEmpty()) {
+      new HostCheck(findings, host.name(), "node-drain")
+          .error(
+              "it is a node of a Kubernetes cluster that the inventory does not describe",
+              "Groundwork cannot drain it, so its pods would end without regard for the others",
+              "Drain and reboot it by hand, and " + leaveOut);
+    } else if (node.settings().controlPlane() && controlPlanes < 3) {
+      new HostCheck(findings, host.name(), "control-plane-reboot")
+          .warning(
+              controlPlanes == 1
+                  ? "it is the only control plane of the Kubernetes cluster"
+                  : "it is one of two control planes, and etcd needs both",
+              "while it reboots, the API does not answer and no pod is started or replaced; pods on"
+                  + " other nodes keep running",
+              "If that must not happen, use three control planes, or " + leaveOut);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.NodeTrials;
+import io.groundwork.controller.component.TrialGate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Passes when a pod on each node reaches a pod on every other node, and the DNS service. The pods
+ * are created for the check, and deleted afterwards.
+ *
+ * @param nodes those that take part in this run
+ * @param image that all nodes have, because every pod needs it
+ */
+record PodsConnected(String controlPlane, List<Host> nodes, String image)
+    implements ClusterGate, TrialGate {
+  private static final String NAME = "groundwork-network-check";
+  private static final String LABEL = "app=" + NAME;
+  private static final String DNS_NAME = "kubernetes.default.svc.cluster.local";
+
+  /** A port that is closed: a refused connection proves that the pod is reachable. */
+  private static final String PORT = ":9";
+
+  /** Time for the pods to start. It must suffice for a slow node: each check has new pods. */
+  private static final int START_MILLIS = 180_000;
+
+  private static final List<String> POD =
+      List.of(".spec.nodeName", ".metadata.uid", ".status.podIP", ".metadata.deletionTimestamp");
+  private static final String WAITING = ".status.containerStatuses[*].state.waiting.";
+  private static final List<String> CONTAINER =
+      List.of(".metadata.name", ".spec.nodeName", WAITING + "reason", WAITING + "message");
+  private static final List<String> EVENT = List.of(".type", ".involvedObject.name", ".message");
+
+  private static final String MANIFEST =
+      """
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata:
+        name: %1$s
+        namespace: %2$s
+      spec:
+        selector:
+          matchLabels: {app: %1$s}
+        template:
+          metadata:
+            labels: {app: %1$s}
+          spec:
+            automountServiceAccountToken: false
+            terminationGracePeriodSeconds: 1
+            tolerations: [{operator: Exists}]
+            containers:
+              - {name: pause, image: "%3$s"}
+      """;
+
+  /** A pod of the check. */
+  private record Pod(String node, String uid, String address) {}
+
+  @Override
+  public String name() {
+    return "pods reach each other and DNS";
+  }
+
+  @Override
+  public Verdict attempt(NodeTrials nodeTrials) {
+    String manifest = MANIFEST.formatted(NAME, SYSTEM, image);
+    Answer created =
+        nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, false, MILLIS));
+    if (!(created instanceof Answer.Text)) {
+      return Verdict.closed(created);
+    }
+    Verdict verdict = start(nodeTrials);
+    Answer deleted =
+        nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, true, MILLIS));
+    return verdict instanceof Verdict.Pass && !(deleted instanceof Answer.Text)
+        ? Verdict.closed(deleted)
+        : verdict;
+  }
+
+  private Verdict start(NodeQueries nodeQueries) {
+    Answer started =
+        nodeQueries.ask(
+            controlPlane, new KubernetesQuery.RolledOut("daemonset/" + NAME, SYSTEM, START_MILLIS));
+    if (started instanceof Answer.Text) {
+      return evaluate(
+          nodeQueries,
+          "services",
+          "k8s-app=kube-dns",
+          List.of(".spec.clusterIP"),
+          services -> connect(nodeQueries, services));
+    }
+    // The answer only counts the pods. The events say why one does not start.
+    return evaluate(
+        nodeQueries,
+        "events",
+        "",
+        EVENT,
+        events ->
+            new Verdict.NotYet(
+                "pods do not start: "
+                    + events.stream()
+                        .filter(e -> e.get(0).equals("Warning") && e.get(1).startsWith(NAME))
+                        .map(e -> e.get(2))
+                        .reduce((first, last) -> last)
+                        .orElse(Verdict.closed(started).why())));
+  }
+
+  private Verdict connect(NodeQueries nodeQueries, List<List<String>> services) {
+    if (services.isEmpty()) {
+      return new Verdict.NotYet("the cluster has no DNS service");
+    }
+    String dns = services.get(0).get(0);
+    return evaluate(nodeQueries, "pods", LABEL, POD, rows -> connect(nodeQueries, dns, rows));
+  }
+
+  /**
+   * Returns which pods of the cluster itself do not start, for example because a worker has no
+   * image of kube-proxy. Empty if there are none.
+   */
+  private static String failed(List<List<String>> pods) {
+    return pods.stream()
+        .filter(pod -> !pod.get(2).matches("|ContainerCreating|PodInitializing"))
+        .map(pod -> "; " + pod.get(0) + " on " + pod.get(1) + ": " + pod.get(2) + ": " + pod.get(3))
+        .collect(Collectors.joining());
+  }
+
+  private Verdict connect(NodeQueries nodeQueries, String dns, List<List<String>> rows) {
+    List<Pod> pods =
+        rows.stream()
+            // Pods of an earlier check may still be ending.
+            .filter(row -> row.get(3).isEmpty())
+            .map(row -> new Pod(row.get(0), row.get(1), row.get(2)))
+            .toList();
+    for (Host node : nodes) {
+      for (Pod pod : pods) {
+        if (pod.node().equals(KubeNode.nodeName(node))) {
+          List<String> targets =
+              pods.stream()
+                  .filter(other -> !other.equals(pod))
+                  .map(other -> other.address() + PORT)
+                  .toList();
+          Answer answer =
+              nodeQueries.ask(
+                  node.name(),
+                  new KubernetesQuery.PodConnections(pod.uid(), targets, dns, DNS_NAME, MILLIS));
+          if (!(answer instanceof Answer.Text)) {
+            String why = "from a pod on " + node.name() + ": " + Verdict.closed(answer).why();
+            return evaluate(
+                nodeQueries, "pods", "", CONTAINER, all -> new Verdict.NotYet(why + failed(all)));
+          }
+        }
+      }
+    }
+    return new Verdict.Pass(
+        "from pods on " + pods.size() + (pods.size() == 1 ? " node" : " nodes"));
+  }
+}

@@ -1,0 +1,136 @@
+package io.groundwork.controller.component.kubeadm.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.FileBackup;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Templates;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
+import io.groundwork.controller.component.kubeadm.node.TemplateModels;
+import io.groundwork.inventory.value.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Configures the container runtime and its service. */
+public final class ContainerRuntimePlan {
+  public static final String DAEMON_JSON = "/etc/docker/daemon.json";
+  private static final String CONFIG_TOML = "/etc/containerd/config.toml";
+  private static final String CRICTL = "/etc/crictl.yaml";
+  private static final String MARK = "Written by Groundwork";
+
+  private final PlanContext planContext;
+  private final KubeNode kubeNode;
+
+  public ContainerRuntimePlan(PlanContext planContext, KubeNode kubeNode) {
+    this.planContext = planContext;
+    this.kubeNode = kubeNode;
+  }
+
+  public List<Resource> files() {
+    List<Resource> files = new ArrayList<>();
+    files.addAll(kubeNode.usesDocker() ? docker() : containerd());
+    String endpoint =
+        "unix://"
+            + (kubeNode.usesDocker() ? "/var/run/dockershim.sock" : KubeNode.CONTAINERD_SOCKET);
+    files.add(
+        file(CRICTL, Templates.render("kubeadm/crictl.yaml", new TemplateModels.Crictl(endpoint))));
+    files.add(directory(dropIns()));
+    files.add(file(dropIn(), Templates.render("kubeadm/record.conf", dropInModel())));
+    files.add(new Directory(record(), "root", "root", "0700", false));
+    return files;
+  }
+
+  /**
+   * Returns the service resource, which restarts the runtime if its files have changed since its
+   * start.
+   */
+  public Resource service() {
+    return new Service(unit(), inputs(), record(), "");
+  }
+
+  private List<Resource> containerd() {
+    List<Resource> files = new ArrayList<>();
+    files.add(directory("/etc/containerd"));
+    files.add(new FileBackup(CONFIG_TOML, MARK));
+    files.add(file(CONFIG_TOML, Templates.render("kubeadm/containerd.toml", settings())));
+    if (kubeNode.settings().archive(Name.CONTAINERD).isPresent()) {
+      String text = Templates.render("kubeadm/containerd.service", settings());
+      files.add(new Unit("containerd.service", text));
+    }
+    return files;
+  }
+
+  private TemplateModels.Containerd settings() {
+    // The version of a packaged containerd is unknown (1.3 or later), so it gets the older format,
+    // which 2.0 reads, too.
+    boolean modern =
+        kubeNode
+            .settings()
+            .archive(Name.CONTAINERD)
+            .map(a -> Version.parse(a.effectiveVersion()).atLeast("2.0"))
+            .orElse(false);
+    return new TemplateModels.Containerd(modern, kubeNode.sandboxImage(), kubeNode.isContainer());
+  }
+
+  private List<Resource> docker() {
+    List<Resource> files = new ArrayList<>();
+    Optional<String> wanted = DaemonJson.wanted(kubeNode);
+    files.add(directory("/etc/docker"));
+    if (wanted.isPresent()) {
+      files.add(new FileBackup(DAEMON_JSON, DaemonJson.DRIVER));
+      files.add(file(DAEMON_JSON, wanted.get()));
+    }
+    return files;
+  }
+
+  private TemplateModels.DropIn dropInModel() {
+    StringBuilder digests = new StringBuilder();
+    for (Name name : List.of(Name.CONTAINERD, Name.RUNC)) {
+      kubeNode
+          .settings()
+          .archive(name)
+          .ifPresent(a -> digests.append(planContext.archive(a.archive()).digest()).append('\n'));
+    }
+    String programs =
+        digests.isEmpty()
+            ? ""
+            : HexDigest.sha256(digests.toString().getBytes(UTF_8)).substring(0, 32);
+    return new TemplateModels.DropIn(inputs(), record(), programs);
+  }
+
+  private List<String> inputs() {
+    return List.of(dropIn(), kubeNode.usesDocker() ? DAEMON_JSON : CONFIG_TOML);
+  }
+
+  private String unit() {
+    return kubeNode.usesDocker() ? "docker.service" : "containerd.service";
+  }
+
+  private String dropIns() {
+    return "/etc/systemd/system/" + unit() + ".d";
+  }
+
+  private String dropIn() {
+    return dropIns() + "/10-groundwork.conf";
+  }
+
+  private String record() {
+    return "/var/lib/groundwork/started/" + unit();
+  }
+
+  private static Directory directory(String path) {
+    return new Directory(path, "root", "root", "0755", false);
+  }
+
+  private static File file(String path, String content) {
+    return new File(path, content, "root", "root", "0644", false);
+  }
+}

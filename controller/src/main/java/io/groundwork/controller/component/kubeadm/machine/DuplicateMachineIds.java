@@ -1,0 +1,81 @@
+package io.groundwork.controller.component.kubeadm.machine;
+
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds cloned machines. Kubernetes identifies nodes by product_uuid and MAC addresses, which must
+ * be unique. Containers are not compared by product_uuid, because they show that of the machine
+ * they run on.
+ */
+public final class DuplicateMachineIds {
+  public static final String UUID = "/sys/class/dmi/id/product_uuid";
+  public static final String ADDRESSES = "/sys/class/net/*/address";
+  private static final Pattern PHYSICAL =
+      Pattern.compile(
+          "/sys/class/net/(?!lo/|docker|cni|flannel|cali|veth|virbr|br-|tunl|kube-)[^/]+/address");
+  private static final String NONE = "00:00:00:00:00:00";
+
+  private DuplicateMachineIds() {}
+
+  public static void check(List<KubeNode> machines, Findings findings) {
+    Map<String, Set<String>> uuids = new TreeMap<>();
+    Map<String, Set<String>> addresses = new TreeMap<>();
+    for (KubeNode kubeNode : machines) {
+      if (kubeNode.facts().traits().container().isEmpty()) {
+        add(uuids, content(kubeNode, UUID), kubeNode);
+      }
+      kubeNode.facts().files().keySet().stream()
+          .filter(path -> PHYSICAL.matcher(path).matches())
+          .forEach(path -> add(addresses, content(kubeNode, path), kubeNode));
+    }
+    addresses.remove(NONE);
+    for (KubeNode kubeNode : machines) {
+      report(
+          new HostCheck(findings, kubeNode.name(), "product-uuid-unique"),
+          kubeNode,
+          uuids,
+          "product_uuid");
+      report(
+          new HostCheck(findings, kubeNode.name(), "mac-unique"),
+          kubeNode,
+          addresses,
+          "MAC address");
+    }
+  }
+
+  private static void report(
+      HostCheck check, KubeNode kubeNode, Map<String, Set<String>> all, String what) {
+    boolean unique = true;
+    for (Map.Entry<String, Set<String>> each : all.entrySet()) {
+      if (each.getValue().contains(kubeNode.name()) && each.getValue().size() > 1) {
+        unique = false;
+        check.error(
+            what + " " + each.getKey() + " is shared by " + String.join(", ", each.getValue()),
+            "the machines are clones; Kubernetes would treat them as one node",
+            "Set a unique value for each machine in the definition of its virtual machine.");
+      }
+    }
+    if (unique) {
+      check.pass(what + " is unique");
+    }
+  }
+
+  private static void add(Map<String, Set<String>> all, String key, KubeNode kubeNode) {
+    if (!key.isEmpty()) {
+      all.computeIfAbsent(key, k -> new TreeSet<>()).add(kubeNode.name());
+    }
+  }
+
+  private static String content(KubeNode kubeNode, String path) {
+    var file = kubeNode.facts().files().get(path);
+    return file == null ? "" : file.content().strip().toLowerCase(java.util.Locale.ROOT);
+  }
+}

@@ -1,0 +1,73 @@
+package io.groundwork.controller.component.kubeadm.machine;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.SourceQuery.ImageSearch;
+import io.groundwork.agent.resource.kubernetes.ImageNames;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks that a node can get images: from an archive of the inventory, itself, or a registry. */
+public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+  /** The name of the check, and in {@code accept}. */
+  public static final String NAME = "images-available";
+
+  private static final int MILLIS = 120_000;
+
+  /**
+   * Reports the images that a node cannot get.
+   *
+   * @param setting with which the user names other images
+   */
+  public void check(Host host, List<String> images, String setting) {
+    KubeNode node = KubeNode.of(planContext, host);
+    KubernetesClusterSettings cluster = node.settings().cluster();
+    if (cluster == null || node.usesDocker()) {
+      return;
+    }
+    List<String> missing = new ArrayList<>(images.stream().map(ImageNames::complete).toList());
+    for (SourceFile archive : cluster.images()) {
+      List<String> names = planContext.archive(archive.file()).images();
+      if (names.isEmpty()) {
+        return; // It may have all of them. Its import reports if it has none.
+      }
+      missing.removeAll(names);
+    }
+    Answer answer =
+        missing.isEmpty()
+            ? new Answer.Text("the archives have " + String.join(", ", images))
+            : nodeQueries.ask(host.name(), new ImageSearch(missing, MILLIS));
+    report(host, answer, setting);
+  }
+
+  private void report(Host host, Answer answer, String setting) {
+    HostCheck check = new HostCheck(findings, host.name(), NAME);
+    if (answer instanceof Answer.Text proof) {
+      check.pass(proof.text());
+    } else if (Verdict.closed(answer) instanceof Verdict.Never never) {
+      AcceptedLimitations.reportLimitation(
+          findings,
+          host,
+          NAME,
+          never.why(),
+          "pods cannot start without their image",
+          "Correct the version or "
+              + setting
+              + ", or add an archive of the images to kubeadm.cluster.images.");
+    } else {
+      check.warning(
+          "the images could not be checked: " + Verdict.closed(answer).why(),
+          "pods cannot start without their image",
+          "Make sure that containerd can pull them on this node.");
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package io.groundwork.controller.component.kubeadm.machine;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.SourceQuery.PackageTrial;
+import io.groundwork.agent.query.SourceQuery.PlannedRepository;
+import io.groundwork.agent.resource.Packages.Wanted;
+import io.groundwork.agent.resource.Repository;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.baseline.BaselineSettings;
+import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.NodeVersion;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Asks a node whether it can get the packages, kernel modules and images that Kubernetes needs. */
+public final class NodeSupply {
+  private static final int MILLIS = 30_000;
+
+  /** Includes the download of the metadata of all repositories. */
+  private static final int PACKAGE_MILLIS = 600_000;
+
+  private static final Pattern NO_RUNTIME =
+      Pattern.compile("no repository of this node has [^;]*(containerd\\.io|docker-ce)");
+
+  private final PlanContext planContext;
+  private final KubeNode node;
+  private final PackagePlan packagePlan;
+  private final NodeQueries nodeQueries;
+  private final Findings findings;
+
+  public NodeSupply(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
+    this.planContext = planContext;
+    this.node = KubeNode.of(planContext, host);
+    this.packagePlan = new PackagePlan(node);
+    this.nodeQueries = nodeQueries;
+    this.findings = findings;
+  }
+
+  public void check() {
+    packages();
+    KernelRequirements.MODULES.forEach(this::module);
+    images();
+  }
+
+  private void packages() {
+    Map<String, String> versions = new TreeMap<>();
+    wanted().forEach(each -> versions.put(each.name(), each.version()));
+    if (versions.isEmpty()) {
+      return;
+    }
+    HostCheck check = new HostCheck(findings, node.name(), "packages-available");
+    Answer answer =
+        nodeQueries.ask(node.name(), new PackageTrial(versions, repositories(), PACKAGE_MILLIS));
+    if (answer instanceof Answer.Text proof) {
+      check.pass(proof.text());
+    } else if (Verdict.closed(answer) instanceof Verdict.Never never) {
+      check.error(never.why(), "Kubernetes cannot be installed without it", action(never.why()));
+    } else {
+      check.warning(
+          "the repositories could not be checked: " + Verdict.closed(answer).why(),
+          "install may find that a package is missing",
+          "Run the command again.");
+    }
+  }
+
+  /** A member needs only another version of the packages that it has, for an upgrade. */
+  private List<Wanted> wanted() {
+    if (!node.isMember()) {
+      return packagePlan.wanted();
+    }
+    boolean isManaged = node.settings().cluster() != null && !node.fromArchives();
+    return isManaged && node.has(KubeNode.PACKAGED_KUBEADM) ? packagePlan.kubernetes() : List.of();
+  }
+
+  private List<PlannedRepository> repositories() {
+    List<Repository> all = new ArrayList<>(packagePlan.repositories());
+    if (node.host().has("baseline")) {
+      node.host()
+          .settings("baseline", BaselineSettings.class)
+          .repositories()
+          .forEach(each -> all.add(each.resource(planContext.inventory().file())));
+    }
+    return all.stream()
+        .map(r -> new PlannedRepository(r.name(), r.url(), r.key(), r.suites(), r.components()))
+        .toList();
+  }
+
+  private String action(String problem) {
+    if (NO_RUNTIME.matcher(problem).find()) {
+      return "The container runtime is only in Docker's repository. Set kubeadm.docker_repository:"
+          + " {url: \"%s\", key: \"%s\"}, or a mirror of it."
+              .formatted(OfficialRepositories.DOCKER_URL, OfficialRepositories.DOCKER_KEY);
+    }
+    if (problem.contains("conflicts with runc")) {
+      return "Remove the distribution's runc, which containerd.io replaces: dnf remove runc.";
+    }
+    if (problem.contains("has kernel-modules-extra")) {
+      return "Update the kernel and reboot, so that the repositories have its modules.";
+    }
+    return node.settings().repository() == null && !node.fromArchives()
+        ? "Set kubeadm.repository: {url: \"%s\", key: \"%s\"}, or a mirror of it."
+            .formatted(OfficialRepositories.KUBERNETES_URL, OfficialRepositories.KUBERNETES_KEY)
+        : "Set a version that the repositories have, or correct their URLs and keys. Kubernetes has"
+            + " one repository for each minor version and format: use {minor} and {format} in its URL.";
+  }
+
+  /** Asks modprobe for a module that is not loaded, unless a package is going to bring it. */
+  private void module(String name) {
+    boolean isComing =
+        name.equals("br_netfilter") && !node.isMember() && packagePlan.kernelModules().isPresent();
+    if (node.hasModule(name) || !node.supportsModule(name) || isComing) {
+      return;
+    }
+    List<String> command = List.of("modprobe", "--dry-run", "--", name);
+    Answer answer = nodeQueries.ask(node.name(), new NodeQuery.ExitCode(command, MILLIS));
+    if (answer.equals(new Answer.Text("0"))) {
+      new HostCheck(findings, node.name(), KernelRequirements.module(name))
+          .pass(name + " can be loaded");
+    } else if (answer.equals(new Answer.Text("1"))) {
+      String kernel = node.facts().kernel();
+      AcceptedLimitations.reportLimitation(
+          findings,
+          node.host(),
+          KernelRequirements.module(name),
+          "/lib/modules/" + kernel + " has no module " + name,
+          "the container runtime and the pod network need it",
+          node.facts().traits().packageManager().equals("apt")
+              ? "Install all modules of the kernel, on Ubuntu linux-modules-extra-" + kernel + "."
+              : "Install all modules of the kernel: kernel-modules-extra-" + kernel + ".");
+    }
+  }
+
+  /** Only kubeadm knows the tags of etcd and CoreDNS. It pulls them before it creates anything. */
+  private void images() {
+    KubernetesClusterSettings cluster = node.settings().cluster();
+    if (cluster == null) {
+      return;
+    }
+    Stream<String> servers =
+        node.settings().controlPlane()
+            ? Stream.of("apiserver", "controller-manager", "scheduler", "proxy")
+            : Stream.of("proxy");
+    String tag = ":v" + node.settings().version();
+    List<String> images =
+        new ArrayList<>(
+            servers.map(each -> cluster.imageRepository() + "/kube-" + each + tag).toList());
+    if (!node.isMember() || new NodeVersion(node).needsUpgrade()) {
+      images.add(node.sandboxImage());
+    }
+    new ImageSupply(planContext, nodeQueries, findings)
+        .check(node.host(), images, "kubeadm.cluster.image_repository");
+  }
+}

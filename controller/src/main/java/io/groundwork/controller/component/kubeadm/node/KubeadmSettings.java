@@ -1,0 +1,167 @@
+package io.groundwork.controller.component.kubeadm.node;
+
+import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.value.Cidr;
+import io.groundwork.inventory.value.Version;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a machine that will be a Kubernetes node. */
+public record KubeadmSettings(
+    @Setting(
+            doc = "Kubernetes version with patch version, for example 1.29.6; 1.21 or later.",
+            required = true)
+        Version version,
+    @Setting(
+            doc = "Container runtime: containerd, or docker (20.10) for Kubernetes below 1.24.",
+            value = "containerd")
+        Runtime runtime,
+    @Setting(
+            doc = "Programs as files instead of packages, for machines without internet access.",
+            value = "[]")
+        List<ProgramArchive> archives,
+    @Setting(doc = "Source of the Kubernetes packages. Default: the node's own repositories.")
+        @Nullable PackageSource repository,
+    @Setting(doc = "Docker's repository, which has containerd for dnf and yum. Not used with apt.")
+        @Nullable PackageSource dockerRepository,
+    @Setting(doc = "Sandbox (pause) image. Default: the image of this Kubernetes version.")
+        @Nullable String sandboxImage,
+    @Setting(doc = "The cluster to create. Default: the machines are only prepared for kubeadm.")
+        @Nullable KubernetesClusterSettings cluster,
+    @Setting(doc = "Role of the node: control-plane or worker.", value = "worker", hostOnly = true)
+        Node node,
+    @Setting(doc = "Labels of the node in the cluster.", value = "{}") Map<String, String> labels,
+    @Setting(
+            doc = "Taints of the node, as KEY=VALUE:EFFECT, which keep other pods away.",
+            value = "[]")
+        List<String> taints,
+    @Setting(
+            doc = "Network of the pods on this node. Only without a manifest for the pod network.",
+            hostOnly = true)
+        @Nullable Cidr pods) {
+
+  /** The container runtime. */
+  @SuppressWarnings("JavaLangClash") // Named like its setting.
+  public enum Runtime {
+    CONTAINERD,
+    DOCKER
+  }
+
+  /** The role of a node. */
+  public enum Node {
+    CONTROL_PLANE,
+    WORKER
+  }
+
+  /** Returns the archive configured for a program, if any. */
+  public Optional<ProgramArchive> archive(ProgramArchive.Name name) {
+    return archives.stream().filter(a -> a.name() == name).findFirst();
+  }
+
+  /** Checks whether Kubernetes comes from archives. One of helm may accompany packages, too. */
+  public boolean fromArchives() {
+    return archives.stream().anyMatch(a -> a.name() != ProgramArchive.Name.HELM);
+  }
+
+  /** Returns the archives to install on this node. Only control planes run helm. */
+  public List<ProgramArchive> archivesOfNode() {
+    return archives.stream()
+        .filter(a -> controlPlane() || a.name() != ProgramArchive.Name.HELM)
+        .toList();
+  }
+
+  public boolean controlPlane() {
+    return node == Node.CONTROL_PLANE;
+  }
+
+  /** A repository of Kubernetes or Docker, or a mirror of it. */
+  public record PackageSource(
+      @Setting(
+              doc =
+                  "http:, https: or file: URL of the repository, as seen from the nodes. {minor} stands for 1.34, for"
+                      + " example, and {format} for deb or rpm.",
+              required = true)
+          String url,
+      @Setting(
+              doc =
+                  "Public signing keys: their https: or file: URL, or their text, \"${file:PATH}\"."
+                      + " Without a key, packages are not verified.")
+          @Nullable String key,
+      @Setting(doc = "For apt: the suites; / for a flat repository.", value = "[/]")
+          List<String> suites,
+      @Setting(doc = "For apt: the components; none for a flat repository.", value = "[]")
+          List<String> components) {
+
+    /** The repository's name on the nodes, and in {@code accept}. */
+    public static final String NAME = "kubernetes";
+
+    /** The same for Docker's repository. */
+    public static final String DOCKER = "kubernetes-runtime";
+  }
+
+  /** A file in the inventory that contains one or more programs. */
+  public record ProgramArchive(
+      @Setting(
+              doc =
+                  "Program: kubeadm, kubelet, kubectl, cni-plugins, containerd, runc, crictl or helm.",
+              required = true)
+          Name name,
+      @Setting(
+              doc = "The program, or a tarball with it: a path, or a file: or https: URL.",
+              required = true)
+          String archive,
+      @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = "Version of the program, if the file name does not contain it.")
+          @Nullable String version) {
+
+    private static final Pattern VERSION =
+        Pattern.compile("(?<![0-9.])v?([0-9]+\\.[0-9]+\\.[0-9]+)");
+
+    /** The programs that can come from a file. */
+    public enum Name {
+      KUBEADM,
+      KUBELET,
+      KUBECTL,
+      CNI_PLUGINS,
+      CONTAINERD,
+      RUNC,
+      CRICTL,
+      HELM;
+
+      /** Returns the name in the inventory, and of the directory below /opt. */
+      public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      }
+
+      /** Checks whether the program is released with Kubernetes, and has its version. */
+      public boolean ofKubernetes() {
+        return this == KUBEADM || this == KUBELET || this == KUBECTL;
+      }
+
+      /** Returns the programs to link; an empty list means all in the tarball. */
+      public List<String> programs() {
+        return this == CNI_PLUGINS || this == CONTAINERD ? List.of() : List.of(text());
+      }
+
+      /** Returns the directory for the links, where the programs are expected. */
+      public String directory() {
+        return this == CNI_PLUGINS ? "/opt/cni/bin" : "/usr/local/bin";
+      }
+    }
+
+    /** Returns the version from the inventory or the file's name; empty if neither has one. */
+    public String effectiveVersion() {
+      if (version != null) {
+        return version;
+      }
+      Matcher found = VERSION.matcher(archive.substring(archive.lastIndexOf('/') + 1));
+      return found.find() ? found.group(1) : "";
+    }
+  }
+}

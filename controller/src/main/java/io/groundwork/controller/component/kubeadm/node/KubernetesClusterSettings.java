@@ -1,0 +1,44 @@
+package io.groundwork.controller.component.kubeadm.node;
+
+import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.value.Cidr;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of the Kubernetes cluster that Groundwork creates with kubeadm. */
+public record KubernetesClusterSettings(
+    @Setting(
+            doc =
+                "Address of the API server as HOST:PORT, for example that of a load balancer."
+                    + " Default: the only control plane. Required for several.")
+        @Nullable String endpoint,
+    @Setting(doc = "Network of the pods.", value = "10.244.0.0/16") Cidr podNetwork,
+    @Setting(doc = "Network of the services.", value = "10.96.0.0/16") Cidr serviceNetwork,
+    @Setting(
+            doc =
+                "Manifest of a pod network such as Calico, Flannel or Cilium. Default: routes"
+                    + " between the nodes, for a small network without routers in between.")
+        @Nullable SourceFile network,
+    @Setting(
+            doc = "Registry for the images of Kubernetes.",
+            value = KubernetesClusterSettings.REGISTRY)
+        String imageRepository,
+    @Setting(
+            doc = "Archives of images that are imported on every node, for nodes without registry.",
+            value = "[]")
+        List<SourceFile> images) {
+
+  /** The registry of the Kubernetes project. */
+  public static final String REGISTRY = "registry.k8s.io";
+
+  /** A file with its digest. */
+  public record SourceFile(
+      @Setting(doc = "Path, or file: or https: URL.", required = true) String file,
+      @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256) {}
+
+  /** Checks whether routes between the nodes connect the pods. */
+  public boolean usesRoutes() {
+    return network == null;
+  }
+}

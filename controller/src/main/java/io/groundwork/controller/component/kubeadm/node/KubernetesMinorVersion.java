@@ -1,0 +1,122 @@
+package io.groundwork.controller.component.kubeadm.node;
+
+import io.groundwork.inventory.value.Version;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A minor version of Kubernetes, and what depends on it.
+ *
+ * <p>Sources. Last patches: the release pages (kubernetes.io/releases/patch-releases) of versions
+ * that have reached their end of life. Sandbox images: PauseVersion in cmd/kubeadm/app/constants of
+ * each version. Kernels: the validators of kubeadm's system verification
+ * (k8s.io/system-validators).
+ *
+ * @param minor 21 for 1.21
+ * @param lastPatch of a version that has reached its end of life; -1 if more may follow
+ * @param pause the tag of the sandbox image
+ */
+public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
+  private static final List<KubernetesMinorVersion> KNOWN =
+      List.of(
+          new KubernetesMinorVersion(21, 14, "3.4.1"),
+          new KubernetesMinorVersion(22, 17, "3.5"),
+          new KubernetesMinorVersion(23, 17, "3.6"),
+          new KubernetesMinorVersion(24, 17, "3.7"),
+          new KubernetesMinorVersion(25, 16, "3.8"),
+          new KubernetesMinorVersion(26, 15, "3.9"),
+          new KubernetesMinorVersion(27, 16, "3.9"),
+          new KubernetesMinorVersion(28, 15, "3.9"),
+          new KubernetesMinorVersion(29, -1, "3.9"),
+          new KubernetesMinorVersion(30, -1, "3.9"),
+          new KubernetesMinorVersion(31, -1, "3.10"),
+          new KubernetesMinorVersion(32, -1, "3.10"),
+          new KubernetesMinorVersion(33, -1, "3.10"),
+          new KubernetesMinorVersion(34, -1, "3.10.1"),
+          new KubernetesMinorVersion(35, -1, "3.10.1"),
+          new KubernetesMinorVersion(36, -1, "3.10.2"),
+          new KubernetesMinorVersion(37, -1, "3.10.2"));
+
+  /** Accepted with a warning. */
+  private static final KubernetesMinorVersion OBSOLETE = new KubernetesMinorVersion(20, 15, "3.2");
+
+  public static final String OLDEST_KERNEL = "3.10";
+  public static final String OLDEST = "1." + KNOWN.get(0).minor();
+  public static final String NEWEST = "1." + KNOWN.get(KNOWN.size() - 1).minor();
+
+  /** Returns the entry for a version; empty if it is not supported. */
+  public static Optional<KubernetesMinorVersion> of(Version version) {
+    if (version.number(0) != 1) {
+      return Optional.empty();
+    }
+    return version.number(1) == OBSOLETE.minor()
+        ? Optional.of(OBSOLETE)
+        : KNOWN.stream().filter(l -> l.minor() == version.number(1)).findFirst();
+  }
+
+  /** Returns the entry for a version that has been validated. */
+  static KubernetesMinorVersion known(Version version) {
+    return of(version)
+        .orElseThrow(
+            () -> new IllegalArgumentException("Kubernetes " + version + " is not supported"));
+  }
+
+  /** Checks whether the version is only for tests, because it has not been maintained for long. */
+  public boolean isObsolete() {
+    return equals(OBSOLETE);
+  }
+
+  /** Checks whether the kubelet refuses control groups of version 1. */
+  public boolean needsCgroup2() {
+    return minor >= 35;
+  }
+
+  /** Returns the oldest kernel that this version's system verification accepts. */
+  public String oldestKernel() {
+    return minor >= 34 ? OLDEST_KERNEL : supportedKernel();
+  }
+
+  /** Returns the oldest kernel of which it does not warn. */
+  public String supportedKernel() {
+    return minor >= 32 ? "4.19" : OLDEST_KERNEL;
+  }
+
+  /** Checks whether Docker is supported; dockershim was removed in 1.24. */
+  public boolean supportsDocker() {
+    return minor < 24;
+  }
+
+  boolean swapIsError() {
+    return minor <= 27;
+  }
+
+  /**
+   * Checks whether kubeadm requires bridge netfilter; from 1.30 on it requires only IPv4
+   * forwarding.
+   */
+  boolean asksForBridgeNetfilter() {
+    return minor <= 29;
+  }
+
+  boolean asksForConntrack() {
+    return minor < 32;
+  }
+
+  /** Checks whether a missing crictl is an error; from 1.32 on kubeadm does not need it. */
+  boolean crictlIsError() {
+    return minor <= 30;
+  }
+
+  public boolean asksForCrictl() {
+    return minor <= 31;
+  }
+
+  /**
+   * Returns the newest version of kubeadm's configuration format that all releases of this minor
+   * version read.
+   */
+  public String configVersion() {
+    String version = minor <= 21 ? "v1beta2" : minor <= 30 ? "v1beta3" : "v1beta4";
+    return "kubeadm.k8s.io/" + version;
+  }
+}

@@ -1,0 +1,79 @@
+package io.groundwork.controller.component.shared.check;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.facts.Facts.Mount;
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Components;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that a host has enough disk space for everything that will be unpacked there. */
+public final class DiskSpaceCheck {
+  private static final String ROOT = "/opt";
+
+  /** Bytes that must remain free for logs, package lists and Groundwork's staging directory. */
+  private static final long SPARE = 64L << 20;
+
+  private DiskSpaceCheck() {}
+
+  /** Adds a finding for each host on which archives will be unpacked. */
+  public static void check(PlanContext planContext, Findings findings) {
+    List<Component> components = Components.of(planContext.inventory());
+    for (Host host : planContext.inventory().hosts().values()) {
+      Facts facts = planContext.facts().get(host.name());
+      if (facts != null) {
+        check(
+            new HostCheck(findings, host.name(), "space"),
+            facts,
+            needed(planContext, host, facts, components));
+      }
+    }
+  }
+
+  private static void check(HostCheck check, Facts facts, long needed) {
+    Optional<Mount> mount = PathFileSystem.findMount(facts, ROOT);
+    if (needed == 0 || mount.isEmpty()) {
+      return;
+    }
+    String seen =
+        PathFileSystem.megabytes(mount.get().free())
+            + " free on "
+            + mount.get().path()
+            + " for "
+            + ROOT;
+    if (mount.get().free() >= needed + SPARE) {
+      check.pass(seen);
+    } else {
+      check.error(
+          seen,
+          "unpacking the archives needs " + PathFileSystem.megabytes(needed),
+          "Free some space, for example by deleting old versions below " + ROOT + ".");
+    }
+  }
+
+  private static long needed(
+      PlanContext planContext, Host host, Facts facts, List<Component> components) {
+    return components.stream()
+        .filter(component -> host.has(component.schema().name()))
+        .flatMap(c -> c.requirements(planContext.inventory(), host).archives().stream())
+        .distinct()
+        .filter(s -> planContext.archives().containsKey(s.location()))
+        .filter(s -> !isUnpacked(facts, s, planContext.archive(s.location())))
+        .mapToLong(s -> planContext.archive(s.location()).unpackedBytes())
+        .sum();
+  }
+
+  private static boolean isUnpacked(Facts facts, ArchiveSpec spec, ArchiveFile archive) {
+    FileFact directory = facts.files().get(ROOT + "/" + spec.component());
+    String version =
+        spec.version() == null ? archive.release().get("JAVA_VERSION") : spec.version();
+    return directory != null && version != null && directory.entries().contains(version);
+  }
+}

@@ -1,0 +1,75 @@
+package io.groundwork.controller.component.shared.check;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds systemd drop-in files that others added to a unit of Groundwork. With them, the service may
+ * run differently from what the inventory says.
+ */
+public final class UnitDropIns {
+  private static final String NAME = "unit-drop-in";
+
+  /**
+   * The unit option that grants capabilities. A service needs one for a port below 1024, for
+   * example.
+   */
+  private static final String CAPABILITIES = "AmbientCapabilities";
+
+  private static final Pattern CAPABILITY = Pattern.compile("\\bCAP_[A-Z_]+\\b");
+
+  private UnitDropIns() {}
+
+  /** Returns the directory of the drop-ins, evidence that {@link #check} needs. */
+  public static String place(String unit) {
+    return "/etc/systemd/system/" + unit + ".d";
+  }
+
+  /** Returns the evidence that {@link #capabilities} needs. */
+  public static String capabilityLines(String unit) {
+    return place(unit) + "/*#" + CAPABILITIES;
+  }
+
+  /**
+   * Returns the capabilities that drop-ins grant the service, separated by spaces. The unit's
+   * bounding set must include them.
+   */
+  public static String capabilities(Facts facts, String unit) {
+    return facts.files().entrySet().stream()
+        .filter(file -> file.getKey().startsWith(place(unit) + "/"))
+        .filter(file -> file.getKey().endsWith(".conf#" + CAPABILITIES))
+        .flatMap(file -> CAPABILITY.matcher(file.getValue().content()).results())
+        .map(MatchResult::group)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns whether the unit has drop-ins. */
+  public static boolean exist(Facts facts, String unit) {
+    Facts.FileFact directory = facts.files().get(place(unit));
+    return directory != null && directory.entries().stream().anyMatch(n -> n.endsWith(".conf"));
+  }
+
+  /** Warns about each drop-in. */
+  public static void check(Findings findings, String host, Facts facts, String unit) {
+    Facts.FileFact directory = facts.files().get(place(unit));
+    if (directory == null) {
+      return;
+    }
+    for (String name : directory.entries()) {
+      if (name.endsWith(".conf")) {
+        new HostCheck(findings, host, NAME)
+            .warning(
+                place(unit) + "/" + name + " changes " + unit,
+                "this drop-in is not from Groundwork: the service may run differently from what the"
+                    + " inventory says",
+                "Keep it if you need it, but use the settings of the inventory where they exist.");
+      }
+    }
+  }
+}

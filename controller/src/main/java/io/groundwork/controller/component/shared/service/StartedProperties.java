@@ -1,0 +1,77 @@
+package io.groundwork.controller.component.shared.service;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.takeover.FormerMember;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lines of the configuration file with which a service was last started, read from the copy that
+ * its unit makes at each start. Only requested lines leave the node, because others may hold
+ * secrets.
+ *
+ * @param exists whether the service was ever started with this file
+ */
+public record StartedProperties(boolean exists, Map<String, String> values) {
+  /** Returns the evidence for the lines that begin with these words. */
+  public static List<String> evidence(String unit, String file, List<String> words) {
+    return words.stream().map(word -> prefix(unit, file) + word).toList();
+  }
+
+  /**
+   * Reads all lines of the file that the facts contain. Until a member has been taken over, these
+   * are all properties of its former process.
+   */
+  public static StartedProperties of(Facts facts, String unit, String file) {
+    FormerMember former = facts.pendingTakeover(unit);
+    if (former != null) {
+      return new StartedProperties(true, former.propertiesWithWantedData());
+    }
+    String prefix = prefix(unit, file);
+    List<String> texts =
+        facts.files().entrySet().stream()
+            .filter(each -> each.getKey().startsWith(prefix))
+            .map(each -> each.getValue().content())
+            .toList();
+    Map<String, String> values = new TreeMap<>();
+    texts.stream().filter(text -> !text.isEmpty()).forEach(text -> values.putAll(parse(text)));
+    return new StartedProperties(!texts.isEmpty(), Collections.unmodifiableMap(values));
+  }
+
+  /** Returns a value; null if the file did not set it. */
+  public @Nullable String get(String name) {
+    return values.get(name);
+  }
+
+  /** Returns the entries of a value that is separated by commas. */
+  public List<String> list(String name) {
+    return Stream.of(values.getOrDefault(name, "").split(",", -1))
+        .map(String::strip)
+        .filter(entry -> !entry.isEmpty())
+        .toList();
+  }
+
+  private static String prefix(String unit, String file) {
+    return ServiceStartRecord.copyPath(unit, file) + "#";
+  }
+
+  /** Returns no values for damaged lines, with which the service cannot have started either. */
+  public static Map<String, String> parse(String text) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text));
+    } catch (IOException | IllegalArgumentException e) {
+      return Map.of();
+    }
+    return properties.stringPropertyNames().stream()
+        .collect(Collectors.toMap(name -> name, name -> properties.getProperty(name).strip()));
+  }
+}

@@ -1,0 +1,111 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.engine.ClusterMembers;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.report.Event;
+import io.groundwork.inventory.Host;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Determines which hosts may change while members of their clusters cannot be reached. */
+final class ChangeableHosts {
+  private final RunContext context;
+  private final RunInputs runInputs;
+  private final ClusterMembers clusterMembers;
+
+  ChangeableHosts(RunContext context) {
+    this.context = context;
+    this.runInputs = context.runInputs();
+    this.clusterMembers =
+        new ClusterMembers(runInputs.inventory(), runInputs.components().values());
+  }
+
+  /**
+   * Returns a plan context without the hosts that must not change, and reports these.
+   *
+   * @param reached the facts of all reachable hosts, and the names of the others
+   * @param allowsAbsence whether a cluster may change without members that cannot be reached, if
+   *     its components allow it; these then count as unreachable members in the plan context
+   */
+  PlanContext select(
+      PlanContext reached, Map<String, ArchiveFile> archives, boolean allowsAbsence) {
+    Map<String, String> obstacles = allowsAbsence ? obstacles(reached) : Map.of();
+    Set<String> absent = new TreeSet<>();
+    Set<String> blocking = new TreeSet<>();
+    for (String host : reached.unreachable()) {
+      boolean isAbsent = allowsAbsence && obstacle(host, obstacles) == null;
+      (isAbsent ? absent : blocking).add(host);
+    }
+    Map<String, String> blocked = clusterMembers.blockedHosts(blocking);
+    Map<String, Facts> changeable = new LinkedHashMap<>();
+    for (Host host : runInputs.inventory().hosts().values()) {
+      Facts facts = reached.facts().get(host.name());
+      String cause = blocked.get(host.name());
+      if (facts != null && cause != null) {
+        context.hostOutcomes().markBlocked(host.name());
+        String why = obstacle(cause, obstacles);
+        report(
+            host.name(),
+            "left unchanged: no connection to "
+                + cause
+                + ", a member of its cluster"
+                + (why == null ? "" : "; " + why));
+      } else if (facts != null) {
+        changeable.put(host.name(), facts);
+      }
+    }
+    return new PlanContext(runInputs.inventory(), changeable, archives, absent);
+  }
+
+  /** Reports hosts whose clusters change without them. */
+  void reportAbsent(Set<String> absent) {
+    absent.forEach(
+        host ->
+            report(
+                host,
+                "the other members of its clusters change without it; run this command again when"
+                    + " it can be reached"));
+  }
+
+  private void report(String host, String text) {
+    runInputs.events().add(new Event.Note(host, "", text));
+  }
+
+  /** Returns why clusters must not change without their unreachable members, by cluster. */
+  private Map<String, String> obstacles(PlanContext reached) {
+    Map<String, String> obstacles = new LinkedHashMap<>();
+    for (Component component : runInputs.components().values()) {
+      String cluster = ClusteredComponent.clusterOf(component, runInputs.inventory());
+      boolean lacksMembers =
+          cluster != null
+              && clusterMembers.members(cluster).stream().anyMatch(reached.unreachable()::contains);
+      if (lacksMembers && !runInputs.inventory().with(component.schema().name()).isEmpty()) {
+        String why = ((ClusteredComponent) component).changeBlockedBy(reached);
+        if (why != null) {
+          obstacles.putIfAbsent(cluster, why);
+        }
+      }
+    }
+    return obstacles;
+  }
+
+  /** Returns the first obstacle of the host's clusters, or null. */
+  private @Nullable String obstacle(String host, Map<String, String> obstacles) {
+    return obstacles.keySet().stream()
+        .filter(cluster -> clusterMembers.members(cluster).contains(host))
+        .map(obstacles::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,106 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PropertiesFormat;
+import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record on a host that names its cluster, with what tells that cluster from another one. It is
+ * no resource: a host without it has no drift, and no service reads it.
+ *
+ * @param address the host's address in the inventory
+ * @param marks by {@code COMPONENT.KIND}, with the kinds {@value #ID}, {@value #PORTS}, {@value
+ *     #DIRECTORIES}, and {@value #KEPT} for the data of a component that was uninstalled
+ */
+public record ClusterRecord(
+    StoredFormat format, String name, String address, Map<String, List<String>> marks) {
+  public static final String PATH = "/var/lib/groundwork/cluster";
+
+  /** Requests all lines, which may be too long for plain evidence. */
+  public static final String EVIDENCE = PATH + "#";
+
+  public static final String ID = "id";
+  public static final String PORTS = "ports";
+  public static final String DIRECTORIES = "directories";
+  public static final String KEPT = "kept";
+
+  public ClusterRecord(String name, String address, Map<String, List<String>> marks) {
+    this(new StoredFormat(1), name, address, marks);
+  }
+
+  /**
+   * Returns the record in a host's facts; null if it has none. A damaged one has no known format.
+   */
+  public static @Nullable ClusterRecord of(Facts facts) {
+    FileFact file = facts.files().get(EVIDENCE);
+    if (file == null) {
+      return null;
+    }
+    Map<String, String> lines = StartedProperties.parse(file.content());
+    Map<String, List<String>> marks = new TreeMap<>();
+    lines.forEach(
+        (key, value) -> {
+          if (key.contains(".")) {
+            marks.put(key, List.of(value.split("\t", -1)));
+          }
+        });
+    String format = lines.containsKey("name") ? lines.getOrDefault("format", "") : "";
+    return new ClusterRecord(
+        StoredFormat.parse(format),
+        lines.getOrDefault("name", ""),
+        lines.getOrDefault("address", ""),
+        marks);
+  }
+
+  /** Returns the file with this record. */
+  public File file() {
+    Map<String, String> lines = new TreeMap<>(Map.of("name", name, "address", address));
+    marks.forEach((key, values) -> lines.put(key, String.join("\t", values)));
+    String text =
+        "# Written by Groundwork: the cluster that this machine belongs to.\nformat=1\n"
+            + String.join("\n", PropertiesFormat.lines(lines))
+            + "\n";
+    return new File(PATH, text, "root", "root", "0600", false);
+  }
+
+  /** Returns the marks that the inventory gives a host. */
+  public static Map<String, List<String>> marksOf(
+      RunContext context, PlanContext hosts, String hostName) {
+    Host host = Objects.requireNonNull(hosts.inventory().hosts().get(hostName));
+    Map<String, List<String>> marks = new TreeMap<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (component, each) -> {
+              if (host.has(component) && !each.schema().isOnEveryHost()) {
+                HostRequirements needs = each.requirements(hosts.inventory(), host);
+                Integer id =
+                    each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
+                marks.put(
+                    component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
+                marks.put(
+                    component + "." + PORTS,
+                    needs.ports().stream().map(RequiredPort::ports).distinct().toList());
+                marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
+              }
+            });
+    marks.values().removeIf(List::isEmpty);
+    return marks;
+  }
+}

@@ -1,0 +1,113 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Measures the disks that hold the data directories, as df on their hosts does. */
+public final class DataDiskUsage {
+  private static final int FULL_PERCENT = 95;
+  private static final int ALMOST_FULL_PERCENT = 85;
+  private static final int MILLIS = 10_000;
+
+  private DataDiskUsage() {}
+
+  /**
+   * The state of the disk of one directory; several may be on the same disk.
+   *
+   * @param percent how full it is, in bytes or in inodes, whichever is more
+   */
+  public record Usage(String host, Level level, int percent, String text) {
+    /** Returns the finding for a disk that needs attention. */
+    public Finding finding() {
+      return new Finding(
+          host,
+          "disk-usage",
+          level,
+          text,
+          "a service that cannot write stops, or takes the directory offline",
+          "Check the disk with df and dmesg on the host. If it is full, free some space or use a larger one.",
+          false);
+    }
+  }
+
+  /** Returns the state of each existing data directory on the selected hosts. */
+  public static List<Usage> measure(RunContext context, PlanContext planContext) {
+    Map<String, Set<String>> directories = new TreeMap<>();
+    for (Component component : context.runInputs().components().values()) {
+      String name = component.schema().name();
+      for (Host host : planContext.hostsWith(name)) {
+        if (context.scope().changeableHosts().contains(host.name())
+            && context.scope().selectedComponents().contains(name)) {
+          component
+              .requirements(planContext.inventory(), host)
+              .dataDirectories()
+              .forEach(
+                  path ->
+                      directories
+                          .computeIfAbsent(host.name(), h -> new LinkedHashSet<>())
+                          .add(path));
+        }
+      }
+    }
+    List<CompletableFuture<List<Usage>>> hosts = new ArrayList<>();
+    directories.forEach(
+        (host, paths) ->
+            hosts.add(context.executor().start(() -> measure(context.sessionPool(), host, paths))));
+    return HostExecutor.awaitAll(hosts).stream().flatMap(List::stream).toList();
+  }
+
+  private static List<Usage> measure(NodeQueries nodeQueries, String host, Set<String> paths) {
+    Answer answer = nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), MILLIS));
+    return answer instanceof Answer.Disks disks
+        ? disks.disks().stream().map(disk -> usage(host, disk)).toList()
+        : List.of(
+            new Usage(
+                host,
+                Level.ERROR,
+                0,
+                "the disks cannot be measured: " + Verdict.closed(answer).why()));
+  }
+
+  static Usage usage(String host, Answer.Disk disk) {
+    int bytes = percent(disk.used(), disk.free());
+    int inodes =
+        disk.inodes() == 0 ? 0 : percent(disk.inodes() - disk.freeInodes(), disk.freeInodes());
+    int percent = Math.max(bytes, inodes);
+    String text =
+        disk.directory() + " is " + bytes + " % full, " + Format.bytes(disk.free()) + " free";
+    if (inodes >= ALMOST_FULL_PERCENT) {
+      text += "; " + inodes + " % of the inodes are used";
+    }
+    if (!disk.isWritable()) {
+      return new Usage(
+          host, Level.ERROR, percent, text + "; " + disk.mountPoint() + " is read-only");
+    }
+    Level level =
+        percent >= FULL_PERCENT
+            ? Level.ERROR
+            : percent >= ALMOST_FULL_PERCENT ? Level.WARNING : Level.PASS;
+    return new Usage(host, level, percent, text);
+  }
+
+  /** Rounds up, as df does. */
+  private static int percent(long used, long free) {
+    return used <= 0 ? 0 : (int) Math.ceil(100.0 * used / ((double) used + free));
+  }
+}

@@ -1,0 +1,251 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.history.RunNote;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.FormerMembers;
+import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.TimeSpent.Kind;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.report.RunInfo;
+import io.groundwork.controller.session.Session;
+import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.LockHeldException;
+import io.groundwork.inventory.Host;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to all hosts in parallel, takes their locks if the run changes them, and gathers their
+ * facts. An unreachable host does not delay the others.
+ */
+final class GatherFacts {
+  private static final int SEARCH_MILLIS = 60_000;
+
+  private final RunContext context;
+  private final RunInputs runInputs;
+  private final Access access;
+  private final HostLocks hostLocks;
+
+  private record HostResult(String host, @Nullable Facts facts) {}
+
+  GatherFacts(RunContext context, Access access) {
+    this.context = context;
+    this.runInputs = context.runInputs();
+    this.access = access;
+    this.hostLocks =
+        new HostLocks(runInputs.inventory().hosts().keySet(), lockOwner(runInputs.runInfo()));
+  }
+
+  /**
+   * Connects to all hosts and waits for the results. Returns them without archives.
+   *
+   * @throws RunAbortedException if another run holds a lock, or the run is cancelled
+   */
+  PlanContext gather() {
+    HostExecutor executor = context.executor();
+    List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
+    for (Host host : runInputs.inventory().hosts().values()) {
+      runInputs.events().add(new Event.HostRoles(host.name(), host.roles()));
+      arrivals.add(executor.start(() -> executor.runWithHostLimit(() -> arrive(host))));
+    }
+    context.cancellation().onCancel(() -> arrivals.forEach(arrival -> arrival.cancel(true)));
+    Map<String, Facts> facts = new LinkedHashMap<>();
+    Set<String> unreachable = new TreeSet<>();
+    for (HostResult hostResult : HostExecutor.awaitAll(arrivals)) {
+      if (hostResult.facts() == null) {
+        unreachable.add(hostResult.host());
+      } else {
+        facts.put(hostResult.host(), hostResult.facts());
+      }
+    }
+    return new PlanContext(runInputs.inventory(), facts, Map.of(), unreachable);
+  }
+
+  /** Gathers the facts of hosts again over their open connections. */
+  PlanContext refresh(PlanContext planContext) {
+    HostExecutor executor = context.executor();
+    List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
+    for (String name : planContext.facts().keySet()) {
+      Host host = Objects.requireNonNull(planContext.inventory().hosts().get(name));
+      Session session = context.sessionPool().session(name);
+      arrivals.add(
+          executor.start(() -> executor.runWithHostLimit(() -> gatherFacts(host, session))));
+    }
+    context.cancellation().onCancel(() -> arrivals.forEach(arrival -> arrival.cancel(true)));
+    Map<String, Facts> facts = new LinkedHashMap<>();
+    for (HostResult hostResult : HostExecutor.awaitAll(arrivals)) {
+      facts.put(hostResult.host(), Objects.requireNonNull(hostResult.facts()));
+    }
+    return new PlanContext(
+        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+  }
+
+  private HostResult gatherFacts(Host host, Session session) {
+    runInputs.events().add(new Event.HostActivity(host.name(), "gathering facts"));
+    return context.measure(
+        host.name(),
+        Kind.LOOK,
+        "",
+        "gathering facts",
+        () -> new HostResult(host.name(), facts(host, session)));
+  }
+
+  private Facts facts(Host host, Session session) {
+    List<String> paths =
+        new ArrayList<>(List.of(FormerMember.RECORDS, RebootQuery.RECORD, ClusterRecord.EVIDENCE));
+    if (access == Access.DESCRIBE) {
+      paths.add(Facts.INODES);
+    }
+    List<TakeoverTarget> targets = new ArrayList<>();
+    for (Component component : runInputs.components().values()) {
+      if (host.has(component.schema().name())) {
+        HostRequirements requirements = component.requirements(runInputs.inventory(), host);
+        paths.addAll(requirements.evidencePaths());
+        targets.addAll(requirements.takeovers());
+      }
+    }
+    if (targets.isEmpty()) {
+      return session.gatherFacts(paths.stream().distinct().toList());
+    }
+    targets.forEach(target -> paths.addAll(TakeoverChecks.evidence(target)));
+    Answer answer = session.ask(new FormerMembers.Query(targets, SEARCH_MILLIS));
+    if (!(answer instanceof FormerMembers found)) {
+      throw context.refuse(
+          host.name(),
+          "the members to take over cannot be determined",
+          Verdict.closed(answer).why(),
+          "Fix the cause, then run the command again.");
+    }
+    TakeoverFacts takeovers = new TakeoverFacts(found.members());
+    return takeovers.of(session.gatherFacts(takeovers.evidence(paths)));
+  }
+
+  private HostResult arrive(Host host) {
+    String name = host.name();
+    try {
+      runInputs.events().add(new Event.HostActivity(name, "connecting"));
+      Session session = runInputs.connector().open(host);
+      join(host, session);
+      return gatherFacts(host, session);
+    } catch (LockHeldException e) {
+      runInputs.events().add(e.failure());
+      throw new RunAbortedException("locked");
+    } catch (SessionException e) {
+      runInputs.events().add(e.failure());
+      context.sessionPool().drop(name, context.executor());
+      return new HostResult(name, null);
+    }
+  }
+
+  /** Adds a session to the run. */
+  void join(Host host, Session session) {
+    context.sessionPool().add(session);
+    if (access.takesLocks) {
+      context.sessionPool().markLocked();
+      context.measure(
+          host.name(), Kind.CONNECT, "", "acquiring the lock", () -> hostLocks.take(session));
+      session.announceRun(historyEntry());
+    }
+    if (access.checksGates && probed(host)) {
+      session.startProbe();
+    }
+  }
+
+  /** Describes this run to others who find a host locked. */
+  private static String lockOwner(RunInfo run) {
+    return "%s by %s (pid %d) since %s"
+        .formatted(
+            run.command(),
+            run.operator(),
+            run.pid(),
+            run.startedAt().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** Returns the entry about this run that nodes keep in their history. */
+  private RunNote historyEntry() {
+    RunInfo run = runInputs.runInfo();
+    return new RunNote(
+        run.id(),
+        run.operator(),
+        run.commandLine(),
+        runInputs.inventory().cluster(),
+        run.version(),
+        run.startedAt().toEpochMilli(),
+        0,
+        "",
+        0,
+        List.of());
+  }
+
+  private boolean probed(Host host) {
+    return runInputs.components().values().stream()
+        .anyMatch(
+            component ->
+                host.has(component.schema().name())
+                    && component.requirements(runInputs.inventory(), host).needsProbe());
+  }
+
+  /**
+   * Takes the locks of the hosts.
+   *
+   * <p>If two runs start at the same moment, each may get some of the locks, and both would be
+   * refused. So the run that holds the lock of the alphabetically first host tries the others once
+   * more. By then the other run has given up and released its locks. The node itself also waits
+   * some seconds before it refuses a lock.
+   */
+  static final class HostLocks {
+    private final String first;
+    private final String lockOwner;
+    private volatile boolean leads;
+
+    /**
+     * @param hosts names of all hosts whose locks are taken
+     * @param lockOwner the run and its operator, shown to others who find a host locked
+     */
+    HostLocks(Collection<String> hosts, String lockOwner) {
+      this.first = hosts.isEmpty() ? "" : Collections.min(hosts);
+      this.lockOwner = lockOwner;
+    }
+
+    /**
+     * Takes the lock of a host.
+     *
+     * @throws LockHeldException if another run holds it
+     */
+    void take(Session session) {
+      try {
+        session.lock(lockOwner);
+      } catch (LockHeldException e) {
+        if (!leads) {
+          throw e;
+        }
+        session.lock(lockOwner);
+      }
+      if (session.host().equals(first)) {
+        leads = true;
+      }
+    }
+  }
+}

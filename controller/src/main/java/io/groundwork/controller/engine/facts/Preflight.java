@@ -1,0 +1,211 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.preflight.VulnerabilityCheck;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.TimeSpent.Kind;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.session.Session;
+import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Starts every run: connects to the hosts, and gathers their facts. */
+public final class Preflight {
+  private final RunContext context;
+  private final RunInputs runInputs;
+
+  /** Whether clusters may change without members that cannot be reached. */
+  private boolean allowsAbsence;
+
+  /** How a run uses the hosts. */
+  public enum Access {
+    /** Reads only. */
+    READ(false, false),
+    /** Reads only, and also gathers the facts that only reports show. */
+    DESCRIBE(false, false),
+    /** Checks gates, which need the probe on some hosts. */
+    VERIFY(false, true),
+    /** Changes hosts, and therefore takes their locks; checks gates. */
+    CHANGE(true, true),
+    /** Changes hosts without checking the gates of running clusters. */
+    REVERT(true, false);
+
+    final boolean takesLocks;
+    final boolean checksGates;
+
+    Access(boolean takesLocks, boolean checksGates) {
+      this.takesLocks = takesLocks;
+      this.checksGates = checksGates;
+    }
+  }
+
+  public Preflight(RunContext context) {
+    this.context = context;
+    this.runInputs = context.runInputs();
+  }
+
+  /**
+   * Connects to the hosts and gathers their facts. Unreachable hosts are reported. The returned
+   * plan context has no archives.
+   */
+  public PlanContext connect(Access access) {
+    PlanContext reached = new GatherFacts(context, access).gather();
+    context.hostOutcomes().markUnreachable(reached.unreachable());
+
+    return reached;
+  }
+
+  /**
+   * Connects and gathers facts while the archives are resolved. The plan context contains only
+   * hosts that may change: no member of their clusters is unreachable.
+   *
+   * @throws RunAbortedException if the run must end here; the reason has been reported
+   */
+  public PlanContext preparePlanContext(Access access) {
+    CompletableFuture<Map<String, ArchiveFile>> archives = startResolvingArchives();
+    PlanContext reached = connect(access);
+
+    ChangeableHosts changeableHosts = new ChangeableHosts(context);
+    PlanContext planContext =
+        changeableHosts.select(reached, HostExecutor.join(archives), allowsAbsence);
+    changeableHosts.reportAbsent(planContext.unreachable());
+    return planContext;
+  }
+
+  /**
+   * Does the same as {@link #preparePlanContext} for commands that only read. The plan context
+   * contains every reachable host, even if other members of its clusters are unreachable.
+   * Unreachable hosts still count as members.
+   *
+   * @throws RunAbortedException if the run must end here; the reason has been reported
+   */
+  public PlanContext prepareReadOnlyPlanContext(Access access) {
+    CompletableFuture<Map<String, ArchiveFile>> archives = startResolvingArchives();
+    PlanContext reached = connect(access);
+    if (!reached.facts().isEmpty()) {
+      reached.unreachable().forEach(this::tellMissing);
+    }
+    return new PlanContext(
+        runInputs.inventory(), reached.facts(), HostExecutor.join(archives), reached.unreachable());
+  }
+
+  /**
+   * Does the same as {@link #preparePlanContext}, but the plan context also contains clusters that
+   * can change without their unreachable members.
+   */
+  public PlanContext prepareWithAbsentMembers(Access access) {
+    allowsAbsence = true;
+    return preparePlanContext(access);
+  }
+
+  /** Continues with a host that has rebooted, over a new session, and takes its lock again. */
+  public void reconnect(Host host, Session session) {
+    new GatherFacts(context, Access.CHANGE).join(host, session);
+  }
+
+  /** Gathers the facts of the same hosts again, because the run has changed them. */
+  public PlanContext refreshFacts(PlanContext planContext) {
+    return new GatherFacts(context.withInventory(planContext.inventory()), Access.READ)
+        .refresh(planContext);
+  }
+
+  /** Resolves the archives and returns the plan context of hosts whose facts are known already. */
+  public PlanContext preparePlanContext(Map<String, Facts> facts) {
+    return new PlanContext(runInputs.inventory(), facts, resolveArchives());
+  }
+
+  private CompletableFuture<Map<String, ArchiveFile>> startResolvingArchives() {
+    CompletableFuture<Map<String, ArchiveFile>> archives =
+        context.executor().start(this::resolveArchives);
+    context.cancellation().onCancel(() -> archives.cancel(true));
+    return archives;
+  }
+
+  private Map<String, ArchiveFile> resolveArchives() {
+    List<ArchiveSpec> specs =
+        ArchiveSpec.all(runInputs.inventory(), runInputs.components().values());
+    return context.measure(
+        null,
+        Kind.PREPARE,
+        "",
+        "preparing the archives",
+        () -> runInputs.archiveResolver().apply(specs));
+  }
+
+  /**
+   * Observes hosts that may be changed afterwards. If some are lost meanwhile, it starts again
+   * without them and without the other members of their clusters.
+   *
+   * @param observation must not change anything, and throws a {@link SessionException} if a host is
+   *     lost
+   */
+  public <T> T observe(PlanContext planContext, Function<PlanContext, T> observation) {
+    return new HostObservation(context).observe(planContext, observation, this::withoutLostHosts);
+  }
+
+  /**
+   * Observes hosts for a command that only reads. If some are lost meanwhile, it starts again with
+   * all others.
+   *
+   * @param observation as for {@link #observe}
+   */
+  public <T> T observeReadOnly(PlanContext planContext, Function<PlanContext, T> observation) {
+    return new HostObservation(context)
+        .observe(planContext, observation, this::withLostHostsUnreachable);
+  }
+
+  private PlanContext withoutLostHosts(PlanContext planContext, Set<String> lost) {
+    ChangeableHosts changeableHosts = new ChangeableHosts(context);
+    PlanContext rest =
+        changeableHosts.select(without(planContext, lost), planContext.archives(), allowsAbsence);
+    Set<String> absent = new TreeSet<>(lost);
+    absent.retainAll(rest.unreachable());
+    changeableHosts.reportAbsent(absent);
+    return rest;
+  }
+
+  private PlanContext withLostHostsUnreachable(PlanContext planContext, Set<String> lost) {
+    lost.forEach(this::tellMissing);
+    return without(planContext, lost);
+  }
+
+  private static PlanContext without(PlanContext planContext, Set<String> lost) {
+    Set<String> unreachable = new TreeSet<>(planContext.unreachable());
+    unreachable.addAll(lost);
+    Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
+    facts.keySet().removeAll(lost);
+    return new PlanContext(planContext.inventory(), facts, planContext.archives(), unreachable);
+  }
+
+  private void tellMissing(String host) {
+    String text =
+        "not checked, because it cannot be reached; its clusters are checked only through"
+            + " the other members";
+    runInputs.events().add(new Event.Note(host, "", text));
+  }
+
+  /** Warns of known vulnerabilities in the versions that the clusters use, without details. */
+  public void reportVulnerabilities(PlanContext planContext) {
+    VulnerabilityCheck.checkBriefly(planContext, runInputs.components().values())
+        .forEach(runInputs.events()::add);
+  }
+
+  /** Does the same and names the vulnerabilities with their effects. */
+  public void describeVulnerabilities(PlanContext planContext) {
+    VulnerabilityCheck.check(planContext, runInputs.components().values())
+        .forEach(runInputs.events()::add);
+  }
+}

@@ -1,0 +1,259 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.diagnosis.DiagnosisRequest;
+import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.diagnosis.Symptoms.Section;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.diagnosis.FailureCause;
+import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
+import io.groundwork.controller.diagnosis.PresentState;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Reason;
+import io.groundwork.controller.report.SupportFiles;
+import io.groundwork.controller.session.SessionException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Collects symptoms from nodes, once for each unit or path, and looks for known causes in them. The
+ * report shows a shortened version at once; the support archive contains everything.
+ */
+final class Diagnostics {
+  private static final int LAST_LINES = 30;
+  private static final int DISK_MILLIS = 5000;
+
+  /**
+   * The maximum number of sections that are read. No diagnosis has this many, but a compromised
+   * node could send any number.
+   */
+  private static final int MOST_SECTIONS = 50;
+
+  private static final int MOST_LINE = 1000;
+
+  private final RunContext context;
+  private final DiagnosisRequests requests;
+  private final PhaseList phaseList;
+  private final Map<String, Symptoms> symptomsByTarget = new ConcurrentHashMap<>();
+  private final Set<String> reportedTargets = ConcurrentHashMap.newKeySet();
+  private final Set<String> known = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param phaseList the phases of the run, which show the files that a unit reads
+   */
+  Diagnostics(RunContext context, PhaseList phaseList) {
+    this.context = context;
+    this.requests = new DiagnosisRequests(context, phaseList);
+    this.phaseList = phaseList;
+  }
+
+  /** Checks whether the node shows no symptoms of the service. */
+  boolean isHealthy(Gate.Suspect service) {
+    return symptoms(service.host(), requests.of(service)).isHealthy();
+  }
+
+  /**
+   * Reports the symptoms of a service and returns the likely reason why a gate is closed.
+   *
+   * @param why the reason that the gate gives, which is searched for known causes, too
+   */
+  Reason diagnose(Gate.Suspect service, String why) {
+    return diagnose(service.host(), requests.of(service), why);
+  }
+
+  /**
+   * Reports the symptoms of a resource that failed and returns the likely reason.
+   *
+   * @param error the error message, which is searched for known causes, too
+   */
+  Reason diagnose(HostPhase hostPhase, Resource resource, String error) {
+    return diagnose(hostPhase.host(), requests.of(hostPhase, resource), error);
+  }
+
+  private Reason diagnose(String host, DiagnosisRequest diagnosisRequest, String error) {
+    Symptoms symptoms = symptoms(host, diagnosisRequest);
+    if (reportedTargets.add(key(host, diagnosisRequest))) {
+      report(host, diagnosisRequest, symptoms);
+    }
+    String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
+    return cause(host, diagnosisRequest, seen, symptoms)
+        .map(
+            c ->
+                new Reason(
+                    host,
+                    symptoms.state(),
+                    c.name(),
+                    c.meaning(),
+                    c.next().replace("--limit HOST", "--limit " + host),
+                    c.line()))
+        .orElseGet(() -> unknown(host, symptoms));
+  }
+
+  private Optional<RecognizedCause> cause(
+      String host, DiagnosisRequest request, String error, Symptoms symptoms) {
+    return FailureCause.of(
+        error,
+        symptoms.logText(),
+        new PresentState(
+            query -> context.sessionPool().ask(host, query),
+            symptoms.state(),
+            request.paths(),
+            requests.user(host, request.unit())));
+  }
+
+  /**
+   * Checks whether a service currently shows a known cause that will recur at every start. The
+   * result is not cached, because the final diagnosis may show something else.
+   */
+  boolean failureRecurs(Gate.Suspect service) {
+    return FailureCause.of("", ask(service.host(), requests.of(service)).logText())
+        .filter(RecognizedCause::isPermanent)
+        .isPresent();
+  }
+
+  /**
+   * Names the full disk that holds the data of the service. Returns an empty string if there is
+   * free space, or if the node does not answer.
+   */
+  String fullDisk(Gate.Suspect service) {
+    List<String> directories = requests.directories(service);
+    if (directories.isEmpty()
+        || !(context
+                .sessionPool()
+                .ask(service.host(), new NodeQuery.DiskUsage(directories, DISK_MILLIS))
+            instanceof Answer.Disks disks)) {
+      return "";
+    }
+    return disks.disks().stream()
+        .filter(disk -> disk.used() > 0 && disk.free() < PathFileSystem.FULL)
+        .map(
+            disk ->
+                "the disk is full on "
+                    + service.host()
+                    + ": "
+                    + disk.directory()
+                    + ": "
+                    + PathFileSystem.megabytes(disk.free())
+                    + " free on "
+                    + disk.mountPoint())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Checks whether the log of a service shows a known cause. */
+  boolean hasKnownCause(Gate.Suspect service) {
+    DiagnosisRequest request = requests.of(service);
+    return cause(service.host(), request, "", symptoms(service.host(), request))
+        .filter(cause -> !cause.name().isEmpty())
+        .isPresent();
+  }
+
+  /** Describes a failure for which the log has no error. */
+  private static Reason unknown(String host, Symptoms symptoms) {
+    boolean hasNoSymptoms = symptoms.state().isEmpty() && symptoms.logText().isBlank();
+    return symptoms.isHealthy() || hasNoSymptoms
+        ? new Reason(host, symptoms.state(), "", "", "", "")
+        : new Reason(
+            host,
+            symptoms.state(),
+            "",
+            "the log contains no known error message",
+            "See the diagnosis.",
+            "");
+  }
+
+  private Symptoms symptoms(String host, DiagnosisRequest diagnosisRequest) {
+    return symptomsByTarget.computeIfAbsent(
+        key(host, diagnosisRequest), key -> ask(host, diagnosisRequest));
+  }
+
+  private static String key(String host, DiagnosisRequest diagnosisRequest) {
+    return host
+        + " "
+        + (diagnosisRequest.unit().isEmpty()
+            ? String.join(" ", diagnosisRequest.paths())
+            : diagnosisRequest.unit());
+  }
+
+  private Symptoms ask(String host, DiagnosisRequest diagnosisRequest) {
+    String what = diagnosisRequest.unit().isEmpty() ? "the machine" : diagnosisRequest.unit();
+    context.report(new Event.HostActivity(host, "diagnosing " + what));
+    try {
+      var session = context.sessionPool().session(host);
+      if (known.add(host)) {
+        context.report(SupportFiles.facts(host, session.gatherFacts(List.of(Facts.INODES))));
+      }
+      return session.diagnose(diagnosisRequest);
+    } catch (SessionException e) {
+      return Symptoms.unavailable(e.what() + ": " + e.why());
+    } catch (IllegalStateException e) {
+      return Symptoms.unavailable("there is no connection to " + host);
+    }
+  }
+
+  private void report(String host, DiagnosisRequest diagnosisRequest, Symptoms symptoms) {
+    StringBuilder text = new StringBuilder();
+    StringBuilder fullText = new StringBuilder();
+    String name = diagnosisRequest.unit().isEmpty() ? "machine" : diagnosisRequest.unit();
+    for (Section section : symptoms.sections().stream().limit(MOST_SECTIONS).toList()) {
+      String path = path(section, diagnosisRequest);
+      if (!path.isEmpty()) {
+        context.report(
+            new Event.SupportFile(host + "/files" + path, maskSecrets(host, path, section.text())));
+      } else {
+        text.append(formatSection(section.title(), end(section.text())));
+        fullText.append(formatSection(section.title(), section.text()));
+      }
+    }
+    context.report(new Event.Diagnosis(host, diagnosisRequest.unit(), text.toString()));
+    context.report(
+        new Event.SupportFile(host + "/" + name + ".txt", symptoms.state() + "\n" + fullText));
+  }
+
+  /**
+   * Returns the content of a host's file as it may be shown to users. If the file belongs to this
+   * run, its secrets are masked.
+   */
+  private String maskSecrets(String host, String path, String seen) {
+    return phaseList.hostPhases(host).stream()
+        .flatMap(hostPhase -> hostPhase.resources().stream())
+        .filter(resource -> resource instanceof File file && file.path().equals(path))
+        .findFirst()
+        .map(resource -> ((File) resource).shown(seen))
+        .orElse(seen);
+  }
+
+  /**
+   * Returns the path of the requested file that the section contains, or an empty string if it
+   * contains something else.
+   */
+  private static String path(Section section, DiagnosisRequest diagnosisRequest) {
+    return diagnosisRequest.files().stream()
+        .filter(file -> section.title().equals(DiagnosisRequest.FILE + file))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static String formatSection(String title, String text) {
+    return title + ":\n  " + text.strip().replace("\n", "\n  ") + "\n";
+  }
+
+  private static String end(String text) {
+    List<String> lines = text.lines().toList();
+    return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
+        .map(line -> line.length() <= MOST_LINE ? line : line.substring(0, MOST_LINE) + "...")
+        .collect(Collectors.joining("\n"));
+  }
+}

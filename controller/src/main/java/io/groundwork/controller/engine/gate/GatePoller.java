@@ -1,0 +1,223 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.StartupProgress;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.Ticker;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.EventSink;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Polls a gate until it passes, can never pass, or times out. Many gates may wait at the same time,
+ * each in its own thread. Identical queries from several gates are sent once.
+ *
+ * <p>The interval between polls is one eighth of the time that has passed, but at least 50 ms and
+ * at most 1 s. So a fast start is noticed quickly, and no gate waits much longer than necessary.
+ *
+ * <p>The timeout counts from the last progress of what the gate waits for. Gates that wait for the
+ * same service at the same time share one observer, so that the service is queried and reported
+ * once.
+ */
+public final class GatePoller {
+  private static final long SHORTEST = Duration.ofMillis(50).toNanos();
+  private static final long LONGEST = Duration.ofSeconds(1).toNanos();
+  private static final int SHARE = 8;
+
+  /** Shorter times without progress are not mentioned in the verdict. */
+  private static final Duration NOTEWORTHY_STALL = Duration.ofSeconds(30);
+
+  private final Ticker ticker;
+  private final NodeQueries nodeQueries;
+  private final EventSink events;
+  private final Predicate<Gate.Suspect> failureRecurs;
+  private final Map<Gate.Suspect, ServiceStartProgress> starts = new HashMap<>();
+
+  /** The number of progress steps of all starting services. */
+  private final AtomicLong startSteps = new AtomicLong();
+
+  /**
+   * @param failureRecurs checks whether the cause of a service's failure will recur at every start
+   */
+  GatePoller(
+      Ticker ticker,
+      NodeQueries nodeQueries,
+      EventSink events,
+      Predicate<Gate.Suspect> failureRecurs) {
+    this.ticker = ticker;
+    this.nodeQueries = new SharedQueries(nodeQueries);
+    this.events = events;
+    this.failureRecurs = failureRecurs;
+  }
+
+  /**
+   * Returns the last verdict. A gate with a timeout of zero is checked once.
+   *
+   * @throws InterruptedException as soon as the thread is interrupted
+   */
+  public Verdict await(Gate gate, GateTimeout timeout) throws InterruptedException {
+    return await(gate, timeout, () -> gate.check(nodeQueries));
+  }
+
+  /** Does the same for a gate that is checked in another way. */
+  Verdict await(Gate gate, GateTimeout timeout, Supplier<Verdict> check)
+      throws InterruptedException {
+    GateProgress progress = observe(gate, timeout);
+    try {
+      return poll(gate, timeout, check, progress);
+    } finally {
+      release(progress);
+    }
+  }
+
+  private Verdict poll(
+      Gate gate, GateTimeout timeout, Supplier<Verdict> check, @Nullable GateProgress progress)
+      throws InterruptedException {
+    long start = ticker.nanos();
+    long lastProgress = start;
+    long steps = 0;
+    String reported = "";
+    while (true) {
+      long now = ticker.nanos();
+      Verdict verdict = check.get();
+      if (verdict instanceof Verdict.NotYet && progress != null) {
+        GateProgress.State state = progress.observe(nodeQueries, verdict.why());
+        if (state.steps() != steps) {
+          steps = state.steps();
+          lastProgress = now;
+        }
+        verdict = withProgress(verdict.why(), state, Duration.ofNanos(now - lastProgress));
+      }
+      if (verdict instanceof Verdict.NotYet && !verdict.why().equals(reported)) {
+        reported = verdict.why();
+        events.add(
+            new Event.GateWaiting(gate.host(), gate.component(), gate.name(), verdict.why()));
+      }
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      long passed = ticker.nanos() - start;
+      long extended = timeout.withoutProgress().toNanos() + lastProgress - start;
+      long left = Math.min(extended, timeout.total().toNanos()) - passed;
+      if (!(verdict instanceof Verdict.NotYet) || left <= 0) {
+        return verdict;
+      }
+      long wait = Math.min(LONGEST, Math.max(SHORTEST, passed / SHARE));
+      ticker.wait(Duration.ofNanos(Math.min(wait, left)));
+    }
+  }
+
+  private static Verdict withProgress(String why, GateProgress.State state, Duration stall) {
+    String text = GateProgress.join(why, state.text());
+    if (state.isPointless()) {
+      return new Verdict.Never(text);
+    }
+    if (state.steps() == 0 || stall.compareTo(NOTEWORTHY_STALL) < 0) {
+      return new Verdict.NotYet(text);
+    }
+    String time =
+        stall.toSeconds() < 120 ? stall.toSeconds() + " s" : stall.toMinutes() + " minutes";
+    return new Verdict.NotYet(text + "; no progress for " + time);
+  }
+
+  /** Returns the observer of what the gate waits for; null if nothing extends its timeout. */
+  private synchronized @Nullable GateProgress observe(Gate gate, GateTimeout timeout) {
+    Gate.Suspect service = gate.suspect();
+    StartupProgress start = gate.startupProgress();
+    if (service != null && start != null) {
+      ServiceStartProgress shared =
+          starts.computeIfAbsent(
+              service,
+              s ->
+                  new ServiceStartProgress(
+                      gate.component(), s, start, failureRecurs, startSteps, events, ticker));
+      shared.waitingGates++;
+      return shared;
+    }
+    return timeout.bytesToCopy() == null
+        ? null
+        : new GateProgress.Replication(
+            gate, timeout.bytesToCopy(), startSteps::get, events, ticker);
+  }
+
+  /** Forgets a service when no gate waits for it any more, so that the next wait starts anew. */
+  private synchronized void release(@Nullable GateProgress progress) {
+    if (progress instanceof ServiceStartProgress shared && --shared.waitingGates == 0) {
+      starts.remove(shared.service());
+    }
+  }
+
+  /**
+   * Sends identical queries of several threads only once. A thread never gets the answer to a query
+   * that was sent before it asked, because that answer may be outdated. Threads that ask during a
+   * pending query share the next one, which the first of them sends when the pending one has ended.
+   */
+  static final class SharedQueries implements NodeQueries {
+    private final NodeQueries nodeQueries;
+
+    /** Held while a query is pending. */
+    private final Map<QueryKey, ReentrantLock> pending = new ConcurrentHashMap<>();
+
+    /** The answers of queries that have not been sent yet. */
+    private final Map<QueryKey, CompletableFuture<Answer>> next = new ConcurrentHashMap<>();
+
+    private record QueryKey(String host, NodeQuery.ReadOnly query) {}
+
+    SharedQueries(NodeQueries nodeQueries) {
+      this.nodeQueries = nodeQueries;
+    }
+
+    @Override
+    public Answer ask(String host, NodeQuery.ReadOnly query) {
+      QueryKey key = new QueryKey(host, query);
+      CompletableFuture<Answer> own = new CompletableFuture<>();
+      CompletableFuture<Answer> shared = next.putIfAbsent(key, own);
+      try {
+        return shared == null ? send(key, own) : shared.get();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new Answer.Failure("the run was stopped", false);
+      } catch (ExecutionException e) {
+        throw new IllegalStateException("a shared query must return failures as answers", e);
+      }
+    }
+
+    /** Queries over a new connection are not shared. */
+    @Override
+    public Answer askOverNewConnection(String host, NodeQuery.Confirm query) {
+      return nodeQueries.askOverNewConnection(host, query);
+    }
+
+    private Answer send(QueryKey key, CompletableFuture<Answer> own) throws InterruptedException {
+      Answer answer = new Answer.Failure("the query could not be sent", false);
+      ReentrantLock lock = pending.computeIfAbsent(key, k -> new ReentrantLock());
+      try {
+        lock.lockInterruptibly();
+        try {
+          // Threads that ask from now on share the query after this one.
+          next.remove(key);
+          answer = nodeQueries.ask(key.host(), key.query());
+          return answer;
+        } finally {
+          lock.unlock();
+        }
+      } finally {
+        boolean unused = next.remove(key, own);
+        own.complete(answer);
+      }
+    }
+  }
+}

@@ -1,0 +1,309 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.TrialGate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.Cancellation;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.Ticker;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Reason;
+import io.groundwork.controller.report.RunAbortedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks gates, reports their verdicts, and stops the run if a gate stays closed. In that case it
+ * diagnoses the hosts that the gate names as suspects. Cancelling the run ends all waiting.
+ */
+public final class GateRunner {
+  /**
+   * The maximum number of members to diagnose. If many members are unhealthy, a few are enough to
+   * explain it.
+   */
+  private static final int MAX_DIAGNOSED = 5;
+
+  private static final Duration BETWEEN_DISK_CHECKS = Duration.ofSeconds(5);
+
+  private final RunContext context;
+  private final Diagnostics diagnostics;
+  private final GatePoller gatePoller;
+  private final Function<Gate, GateTimeout> timeouts;
+  private final Set<InterruptibleWait> waits;
+
+  /** Creates a runner for gates that belong to no phase of this run. */
+  public GateRunner(RunContext context) {
+    this(context, new PhaseList(List.of()));
+  }
+
+  /**
+   * @param phaseList the phases of the run; the diagnosis takes from them which files a unit reads
+   */
+  public GateRunner(RunContext context, PhaseList phaseList) {
+    this.context = context;
+    this.diagnostics = new Diagnostics(context, phaseList);
+    this.gatePoller =
+        new GatePoller(
+            context.runInputs().ticker(),
+            context.sessionPool(),
+            context.runInputs().events(),
+            diagnostics::failureRecurs);
+    this.timeouts = GateTimeout::of;
+    this.waits = ConcurrentHashMap.newKeySet();
+    context.cancellation().onCancel(() -> waits.forEach(wait -> wait.interrupt("")));
+  }
+
+  private GateRunner(GateRunner other, Function<Gate, GateTimeout> timeouts) {
+    this.context = other.context;
+    this.diagnostics = other.diagnostics;
+    this.gatePoller = other.gatePoller;
+    this.timeouts = timeouts;
+    this.waits = other.waits;
+  }
+
+  /** Returns a runner that uses these timeouts instead of those that the gates define. */
+  public GateRunner withTimeouts(Function<Gate, GateTimeout> other) {
+    return new GateRunner(this, other);
+  }
+
+  /** Returns a runner with short timeouts, for services that should already be running. */
+  public GateRunner withShortTimeouts() {
+    return withTimeouts(gate -> GateTimeout.of(gate).forRunningService());
+  }
+
+  /**
+   * Waits until all gates pass.
+   *
+   * @throws RunAbortedException if one stays closed, or the run is cancelled
+   */
+  public void requireOpen(List<Gate> gates) {
+    Map<Gate, String> closedGates = findClosedGates(gates);
+    if (!closedGates.isEmpty()) {
+      context.cancellation().cancel(Cancellation.CancelReason.FAILED);
+      throw new RunAbortedException(closedGates.keySet().iterator().next().name());
+    }
+  }
+
+  /**
+   * Runs the steps one after the other, each until it passes.
+   *
+   * @throws RunAbortedException if one does not, or the run is cancelled
+   */
+  public void run(List<Step> steps) {
+    steps.forEach(step -> requireOpen(List.of(new PolledStep(step, context.sessionPool()))));
+  }
+
+  /** Runs a step until it passes, and returns whether it did. A failure does not stop the run. */
+  public boolean attempt(Step step) {
+    return findClosedGates(List.of(new PolledStep(step, context.sessionPool()))).isEmpty();
+  }
+
+  /** Returns a phase whose steps run among its gates, before those that write. */
+  public Phase withStepsAsGates(Phase phase) {
+    List<Gate> gates = new ArrayList<>();
+    phase.steps().forEach(step -> gates.add(new PolledStep(step, context.sessionPool())));
+    gates.addAll(phase.gates());
+    return phase.withGates(gates).withSteps(List.of());
+  }
+
+  /**
+   * Waits for the final verdicts and reports them. Read-only gates are checked in parallel. Only if
+   * all of them pass, gates that write are checked one after the other, up to the first closed one.
+   *
+   * @return the gates that stay closed, with the reason
+   * @throws RunAbortedException if the run is cancelled
+   */
+  public Map<Gate, String> findClosedGates(List<Gate> gates) {
+    List<Gate> readOnly = gates.stream().filter(gate -> !gate.writes()).toList();
+    List<Verdict> verdicts =
+        HostExecutor.awaitAll(
+            readOnly.stream().map(gate -> context.executor().start(() -> check(gate))).toList());
+    Map<Gate, String> closedGates = new LinkedHashMap<>();
+    for (int i = 0; i < readOnly.size(); i++) {
+      if (!(verdicts.get(i) instanceof Verdict.Pass)) {
+        closedGates.put(readOnly.get(i), verdicts.get(i).why());
+      }
+    }
+    for (Gate gate : gates) {
+      if (gate.writes() && closedGates.isEmpty()) {
+        Verdict verdict = check(gate);
+        if (!(verdict instanceof Verdict.Pass)) {
+          closedGates.put(gate, verdict.why());
+        }
+      }
+    }
+    return closedGates;
+  }
+
+  /** Diagnoses why a resource failed. */
+  public Reason diagnose(HostPhase hostPhase, Resource stuck, String error) {
+    return diagnostics.diagnose(hostPhase, stuck, error);
+  }
+
+  /**
+   * Diagnoses why a gate is closed. Returns the reason of the first unhealthy suspect. Of several
+   * healthy ones, only one with a known cause is blamed, because all log the errors of the others.
+   */
+  private @Nullable Reason diagnose(Gate gate, String why) {
+    List<Gate.Suspect> suspects = gate.suspects();
+    List<Boolean> healthy =
+        HostExecutor.awaitAll(
+            suspects.stream()
+                .map(s -> context.executor().start(() -> diagnostics.isHealthy(s)))
+                .toList());
+    List<Gate.Suspect> blamed =
+        suspects.stream()
+            .filter(s -> suspects.size() == 1 || !healthy.get(suspects.indexOf(s)))
+            .toList();
+    if (blamed.isEmpty()) {
+      blamed = suspects.stream().filter(diagnostics::hasKnownCause).toList();
+    }
+    if (blamed.isEmpty() && !suspects.isEmpty()) {
+      // The support archive gets one of them, and the gate's own words may name a known cause.
+      Reason reason = diagnostics.diagnose(suspects.get(0), why);
+      return reason.cause().isEmpty() ? null : reason;
+    }
+    List<Reason> reasons =
+        blamed.stream().limit(MAX_DIAGNOSED).map(s -> diagnostics.diagnose(s, why)).toList();
+    return reasons.isEmpty() ? null : reasons.get(0);
+  }
+
+  private Verdict check(Gate gate) {
+    reportActivity(gate);
+    Ticker ticker = context.runInputs().ticker();
+    long start = ticker.nanos();
+    Verdict verdict = await(gate);
+    long millis = (ticker.nanos() - start) / 1_000_000;
+    boolean passed = verdict instanceof Verdict.Pass;
+    context.report(
+        new Event.GateChecked(
+            gate.host(),
+            gate.component(),
+            gate.name(),
+            passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
+            verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
+            millis,
+            passed ? null : diagnose(gate, verdict.why())));
+    return verdict;
+  }
+
+  private Verdict await(Gate gate) {
+    InterruptibleWait wait =
+        new InterruptibleWait(
+            gate.suspects(),
+            diagnostics::fullDisk,
+            context.executor().delayedExecutor(BETWEEN_DISK_CHECKS));
+    waits.add(wait);
+    try {
+      context.cancellation().throwIfCancelled();
+      return gate instanceof TrialGate trial
+          ? gatePoller.await(gate, timeouts.apply(gate), () -> trial.attempt(context.sessionPool()))
+          : gatePoller.await(gate, timeouts.apply(gate));
+    } catch (InterruptedException e) {
+      String full = wait.fullDisk();
+      if (full.isEmpty() || context.cancellation().isCancelled()) {
+        throw new RunAbortedException("the run was stopped");
+      }
+      return new Verdict.Never(full);
+    } finally {
+      waits.remove(wait);
+      wait.end();
+    }
+  }
+
+  private void reportActivity(Gate gate) {
+    Gate.Suspect suspect = gate.suspect();
+    String host = gate.host() == null && suspect != null ? suspect.host() : gate.host();
+    if (host != null) {
+      String text = gate.component() + ": checking gate " + gate.name();
+      context.report(new Event.HostActivity(host, text));
+    }
+  }
+
+  /**
+   * Interrupts a thread that waits for a gate when waiting has become pointless: the run is
+   * cancelled, or a disk with data of the gate's services is full.
+   */
+  static final class InterruptibleWait {
+    private final Thread thread = Thread.currentThread();
+    private final List<Gate.Suspect> services;
+    private final Function<Gate.Suspect, String> findFullDisk;
+    private final Executor delayedExecutor;
+    private String fullDisk = "";
+    private boolean ended;
+
+    /**
+     * Begins the wait of the current thread.
+     *
+     * @param findFullDisk names the full disk of a service; empty if there is free space
+     * @param delayedExecutor runs each check after some seconds, because most gates open before the
+     *     first one
+     */
+    InterruptibleWait(
+        List<Gate.Suspect> services,
+        Function<Gate.Suspect, String> findFullDisk,
+        Executor delayedExecutor) {
+      this.services = services;
+      this.findFullDisk = findFullDisk;
+      this.delayedExecutor = delayedExecutor;
+      if (!services.isEmpty()) {
+        delayedExecutor.execute(this::checkDisks);
+      }
+    }
+
+    private void checkDisks() {
+      for (Gate.Suspect service : services) {
+        String full = hasEnded() ? "" : findFullDisk.apply(service);
+        if (!full.isEmpty()) {
+          interrupt(full);
+        }
+      }
+      if (!hasEnded()) {
+        delayedExecutor.execute(this::checkDisks);
+      }
+    }
+
+    private synchronized boolean hasEnded() {
+      return ended;
+    }
+
+    /**
+     * @param full the full disk; empty if the run is cancelled
+     */
+    synchronized void interrupt(String full) {
+      if (!ended) {
+        ended = true;
+        fullDisk = full;
+        thread.interrupt();
+      }
+    }
+
+    /** Returns the full disk that interrupted the wait; empty if there was none. */
+    synchronized String fullDisk() {
+      return fullDisk;
+    }
+
+    /**
+     * Ends the wait. The thread returns to its pool, so its interrupt flag is cleared, and it is
+     * not interrupted after this.
+     */
+    synchronized void end() {
+      ended = true;
+      boolean unused = Thread.interrupted();
+    }
+  }
+}

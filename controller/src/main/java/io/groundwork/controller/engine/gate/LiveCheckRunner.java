@@ -1,0 +1,196 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the running services of the selected components whether they are as the inventory says. */
+public final class LiveCheckRunner {
+  private final RunContext context;
+  private final Set<Finding> reported = ConcurrentHashMap.newKeySet();
+
+  public LiveCheckRunner(RunContext context) {
+    this.context = context;
+  }
+
+  /** Returns the phases of an install, followed by those that stop services which nothing uses. */
+  public PhaseList installPhases(PlanContext planContext) {
+    List<Phase> phases = new ArrayList<>(PhaseList.of(context, planContext).phases());
+    Findings findings = new Findings();
+    for (Component component : context.runInputs().components().values()) {
+      if (isSelected(component) && !planContext.hostsWith(component.schema().name()).isEmpty()) {
+        component
+            .liveChecks(planContext)
+            .stopUnusedServices(context.sessionPool(), findings)
+            .stream()
+            .filter(phase -> phase.resourcesByHost().keySet().stream().allMatch(this::isInScope))
+            .forEach(phases::add);
+      }
+    }
+    findings.all().forEach(this::report);
+    return new PhaseList(phases);
+  }
+
+  /** Reports the values that override the inventory, also after the plan has been applied. */
+  public void reportOverrides(ClusterPlan plan) {
+    reportLasting(await(values(plan.planContext())));
+    reportKernelSettings(plan.phaseList(), plan.planContext());
+  }
+
+  /** Reports the kernel settings of these phases that other files override at the next boot. */
+  public void reportKernelSettings(PhaseList phaseList, PlanContext planContext) {
+    KernelSettingOverrides.findings(context, phaseList, planContext).forEach(this::report);
+  }
+
+  /** Returns what the running services report, for all hosts of the run. */
+  public List<Finding> ask(PlanContext planContext, Component component) {
+    LiveChecks checks = component.liveChecks(planContext);
+    return !isSelected(component) || checks == LiveChecks.NONE
+        ? List.of()
+        : await(
+            List.of(
+                start(findings -> checks.checkDirectories(context.sessionPool(), findings)),
+                start(findings -> checks.checkValues(context.sessionPool(), findings))));
+  }
+
+  /**
+   * Begins all checks of the running services, while gates are checked. What no change and no
+   * waiting can fix is reported at once.
+   */
+  public PendingChecks begin(PhaseList phaseList, PlanContext planContext) {
+    List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
+    checks.add(
+        context
+            .executor()
+            .start(
+                () ->
+                    reportLasting(
+                        KernelSettingOverrides.findings(context, phaseList, planContext))));
+    for (Component component : context.runInputs().components().values()) {
+      if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
+        checks.add(context.executor().start(() -> reportLasting(ask(planContext, component))));
+      }
+    }
+    return new PendingChecks(planContext, checks);
+  }
+
+  /**
+   * Runs all checks of the running services, after a run has passed its gates, and returns the new
+   * facts.
+   */
+  public PlanContext checkAfterChange(ClusterPlan plan) {
+    PlanContext present = new Preflight(context).refreshFacts(plan.planContext());
+    begin(plan.phaseList(), present).finish(true);
+    return present;
+  }
+
+  /** Checks that have begun. */
+  public final class PendingChecks {
+    private final PlanContext planContext;
+    private final List<CompletableFuture<List<Finding>>> checks;
+
+    private PendingChecks(PlanContext planContext, List<CompletableFuture<List<Finding>>> checks) {
+      this.planContext = planContext;
+      this.checks = checks;
+    }
+
+    /**
+     * Waits for the checks, and marks the hosts with errors as incomplete.
+     *
+     * @param isSettled whether the hosts match the inventory and all gates have passed; every value
+     *     must then be in force, and every service must answer
+     */
+    public void finish(boolean isSettled) {
+      context.cancellation().throwIfCancelled();
+      if (await(checks).stream().anyMatch(Finding::fixedByInstall) && isSettled) {
+        // A service may have been starting when it was asked.
+        PlanContext now = new Preflight(context).refreshFacts(planContext);
+        for (Component component : context.runInputs().components().values()) {
+          ask(now, component).stream()
+              .filter(finding -> !isDriftOfResource(finding))
+              .forEach(finding -> report(asError(finding)));
+        }
+      }
+      List<Finding> errors =
+          reported.stream().filter(finding -> finding.level() == Level.ERROR).toList();
+      for (Finding error : errors) {
+        context
+            .hostOutcomes()
+            .markIncomplete(
+                error.host() == null ? planContext.facts().keySet() : Set.of(error.host()));
+      }
+    }
+  }
+
+  /** Its resource reports it, unless --limit or --only has left that out. */
+  private static boolean isDriftOfResource(Finding finding) {
+    return finding.fixedByInstall() && finding.level() == Level.ERROR;
+  }
+
+  private static Finding asError(Finding f) {
+    return f.fixedByInstall()
+        ? Finding.error(f.host(), f.check(), f.seen(), f.why(), f.action())
+        : f;
+  }
+
+  private List<CompletableFuture<List<Finding>>> values(PlanContext planContext) {
+    return context.runInputs().components().values().stream()
+        .filter(this::isSelected)
+        .map(component -> component.liveChecks(planContext))
+        .filter(checks -> checks != LiveChecks.NONE)
+        .map(checks -> start(findings -> checks.checkValues(context.sessionPool(), findings)))
+        .toList();
+  }
+
+  private CompletableFuture<List<Finding>> start(Consumer<Findings> check) {
+    return context
+        .executor()
+        .start(
+            () -> {
+              Findings findings = new Findings();
+              check.accept(findings);
+              return findings.all().stream().filter(finding -> isInScope(finding.host())).toList();
+            });
+  }
+
+  private static List<Finding> await(List<CompletableFuture<List<Finding>>> checks) {
+    return HostExecutor.awaitAll(checks).stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** Reports the findings that install does not fix, and returns all. */
+  private List<Finding> reportLasting(List<Finding> findings) {
+    findings.stream().filter(finding -> !finding.fixedByInstall()).forEach(this::report);
+    return findings;
+  }
+
+  /** Reports a finding once. The host of an error will not count as complete. */
+  public void report(Finding finding) {
+    if (reported.add(finding)) {
+      context.report(finding);
+    }
+  }
+
+  private boolean isSelected(Component component) {
+    return context.scope().selectedComponents().contains(component.schema().name());
+  }
+
+  private boolean isInScope(@Nullable String host) {
+    return host == null || context.scope().changeableHosts().contains(host);
+  }
+}

@@ -1,0 +1,70 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.HostOutcomes;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks the gates of the running clusters: first the read-only gates, then those that write. */
+public final class LiveVerification {
+  private final GateRunner gateRunner;
+
+  public LiveVerification(GateRunner gateRunner) {
+    this.gateRunner = gateRunner;
+  }
+
+  /**
+   * Checks all read-only gates in parallel.
+   *
+   * @return the closed gates; their suspects have been diagnosed
+   */
+  public List<Gate> checkReadOnly(PhaseList phaseList) {
+    return check(phaseList, false);
+  }
+
+  /**
+   * Checks all gates that write.
+   *
+   * @return the closed gates; their suspects have been diagnosed
+   */
+  public List<Gate> checkWriting(PhaseList phaseList) {
+    return check(phaseList, true);
+  }
+
+  /**
+   * Checks all read-only gates and marks the hosts of closed ones as incomplete.
+   *
+   * @throws RunAbortedException if one is closed; its suspects have been diagnosed
+   */
+  public void requireOpen(PhaseList phaseList, PlanContext planContext, HostOutcomes hostOutcomes) {
+    List<Gate> closed = checkReadOnly(phaseList);
+    if (!closed.isEmpty()) {
+      closed.forEach(gate -> hostOutcomes.markIncomplete(affectedHosts(gate, planContext)));
+      throw new RunAbortedException("a gate is closed");
+    }
+  }
+
+  /** Returns the hosts that count as incomplete while the gate is closed. */
+  public static Set<String> affectedHosts(Gate gate, PlanContext planContext) {
+    if (gate.host() != null) {
+      return Set.of(gate.host());
+    }
+    return planContext.hostsWith(gate.component()).stream()
+        .map(Host::name)
+        .collect(Collectors.toSet());
+  }
+
+  private List<Gate> check(PhaseList phaseList, boolean writes) {
+    List<Gate> gates =
+        phaseList.phases().stream()
+            .flatMap(phase -> phase.gates().stream())
+            .filter(gate -> gate.writes() == writes && !gate.isPrecondition())
+            .toList();
+    return List.copyOf(gateRunner.findClosedGates(gates).keySet());
+  }
+}

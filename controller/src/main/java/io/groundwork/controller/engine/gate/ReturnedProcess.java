@@ -1,0 +1,63 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.former.FormerProcess;
+import io.groundwork.agent.query.FormerMembers;
+import io.groundwork.agent.resource.Takeover;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Recognizes a former process that runs again beside the service which has taken its place. The
+ * service then logs errors about ports, locks or permissions, and none of them is the cause.
+ */
+record ReturnedProcess(RunContext context) {
+  private static final int MILLIS = 20_000;
+
+  /**
+   * Returns an error together with the news of such a process, which is reported, too.
+   *
+   * @param unit that has failed; empty if none is concerned
+   * @param error what Groundwork itself has seen
+   */
+  String addTo(String host, String unit, String error) {
+    if (error.contains(Takeover.RUNS_AGAIN)) {
+      return error;
+    }
+    Optional<String> news = find(host, unit).map(Takeover::runsAgain);
+    news.ifPresent(text -> context.note(host, "", text));
+    return news.map(text -> text + "\n" + error).orElse(error);
+  }
+
+  private Optional<FormerProcess> find(String host, String unit) {
+    List<TakeoverTarget> targets = targets(host, unit);
+    if (targets.isEmpty()
+        || !(context.sessionPool().ask(host, new FormerMembers.Query(targets, MILLIS))
+            instanceof FormerMembers found)) {
+      return Optional.empty();
+    }
+    return found.members().stream()
+        .filter(
+            member ->
+                member.stage() == FormerMember.Stage.BEGUN
+                    || member.stage() == FormerMember.Stage.TAKEN_OVER)
+        .findFirst()
+        .map(FormerMember::process);
+  }
+
+  private List<TakeoverTarget> targets(String name, String unit) {
+    Inventory inventory = context.runInputs().inventory();
+    Host host = inventory.hosts().get(name);
+    return host == null
+        ? List.of()
+        : context.runInputs().components().values().stream()
+            .filter(component -> host.has(component.schema().name()))
+            .flatMap(component -> component.requirements(inventory, host).takeovers().stream())
+            .filter(target -> target.unit().equals(unit))
+            .toList();
+  }
+}

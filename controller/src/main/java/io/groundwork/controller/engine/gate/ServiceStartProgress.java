@@ -1,0 +1,172 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.StartupProgress;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.engine.Ticker;
+import io.groundwork.controller.report.EventSink;
+import io.groundwork.controller.report.Format;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * Observes the progress of a starting service. Progress means that the same process has read or
+ * written a significant number of bytes, or that its log shows a further step. The following does
+ * not count: what a process reads to start its JVM, services that keep failing, and services that
+ * have completed the slow part of their start.
+ *
+ * <p>Waiting is pointless if the unit is down and systemd does not restart it, or if the service
+ * failed for a known cause that will recur at every start.
+ */
+final class ServiceStartProgress extends GateProgress {
+  /** The first look is delayed, too, because most services start within seconds. */
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+
+  /** A younger process reads its own program files, even if it fails later. */
+  private static final Duration YOUNG = Duration.ofSeconds(30);
+
+  /**
+   * The minimum number of bytes between two observations that counts as progress. Even the slowest
+   * disk reads more; rejected client connections and their log lines cause less.
+   */
+  private static final long MIN_PROGRESS_BYTES = 1 << 20;
+
+  private static final int MOST_ENDS = 3;
+
+  /** The timeout of a query. systemd and the journal may be slow while the disks are busy. */
+  private static final int MILLIS = 30_000;
+
+  private final Gate.Suspect service;
+  private final StartupProgress start;
+  private final Predicate<Gate.Suspect> failureRecurs;
+  private final AtomicLong startSteps;
+  private State state = new State(0, "", false);
+  private long lastLook;
+  private ServiceState last = new ServiceState("", "", -1, -1, "");
+  private String progressText = "";
+  private long processStart;
+  private long steps;
+  private int ends;
+  private int downs;
+
+  /** The number of gates that wait for the service. */
+  int waitingGates;
+
+  /** The observed state of the unit; pid and bytes are -1 if unknown. */
+  private record ServiceState(String active, String sub, int pid, long bytes, String words) {
+
+    static ServiceState of(Map<String, String> data) {
+      return new ServiceState(
+          data.getOrDefault("active", ""),
+          data.getOrDefault("sub", ""),
+          (int) number(data.getOrDefault("pid", "")),
+          number(data.getOrDefault("bytes", "")),
+          data.getOrDefault("words", ""));
+    }
+
+    private static long number(String text) {
+      return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+    }
+
+    /** Checks whether the unit is down and systemd will not restart it. */
+    boolean down() {
+      return active.equals("failed") || active.equals("inactive");
+    }
+
+    boolean waitsForRestart() {
+      return sub.equals("auto-restart");
+    }
+  }
+
+  /**
+   * @param failureRecurs checks whether the cause of the service's failure will recur at every
+   *     start
+   * @param startSteps counts the progress steps of all starting services
+   */
+  ServiceStartProgress(
+      String component,
+      Gate.Suspect service,
+      StartupProgress start,
+      Predicate<Gate.Suspect> failureRecurs,
+      AtomicLong startSteps,
+      EventSink events,
+      Ticker ticker) {
+    super(events, service.host(), component, ticker);
+    this.service = service;
+    this.start = start;
+    this.failureRecurs = failureRecurs;
+    this.startSteps = startSteps;
+    this.lastLook = ticker.nanos();
+  }
+
+  Gate.Suspect service() {
+    return service;
+  }
+
+  @Override
+  synchronized State observe(NodeQueries nodeQueries, String why) {
+    long now = ticker.nanos();
+    if (now - lastLook >= BETWEEN_LOOKS.toNanos()) {
+      lastLook = now;
+      NodeQuery.ReadOnly query = new NodeQuery.UnitWork(service.unit(), MILLIS);
+      if (nodeQueries.ask(service.host(), query) instanceof Answer.Tree tree) {
+        long before = steps;
+        state = evaluate(ServiceState.of(tree.data()), nodeQueries, now);
+        report(why, steps - before);
+      }
+    }
+    return state;
+  }
+
+  private void report(String why, long newSteps) {
+    startSteps.addAndGet(newSteps);
+    if (newSteps > 0 && !state.text().isEmpty()) {
+      note(join(why, state.text()), false);
+    }
+  }
+
+  private State evaluate(ServiceState serviceState, NodeQueries nodeQueries, long now) {
+    downs = serviceState.down() ? downs + 1 : 0;
+    boolean ended = ended(serviceState);
+    ends += ended ? 1 : 0;
+    // A unit may be down for a moment between a failure and its restart.
+    if (downs > 1) {
+      return never("is in state " + serviceState.active() + ", and systemd does not restart it");
+    } else if (ended && failureRecurs.test(service)) {
+      return never("ended for a reason that will recur at every start");
+    }
+    boolean other = serviceState.pid() != last.pid();
+    processStart = other ? now : processStart;
+    String text = "";
+    if (serviceState.pid() > 0 && !start.isComplete(nodeQueries)) {
+      text = follow(serviceState, other || now - processStart < YOUNG.toNanos());
+    }
+    last = serviceState;
+    return new State(steps, text, false);
+  }
+
+  private boolean ended(ServiceState serviceState) {
+    return last.pid() > 0 ? serviceState.pid() != last.pid() : serviceState.waitsForRestart();
+  }
+
+  private String follow(ServiceState serviceState, boolean young) {
+    String now = start.describeProgress(serviceState.words());
+    boolean moved =
+        serviceState.bytes() - last.bytes() >= MIN_PROGRESS_BYTES || !now.equals(progressText);
+    progressText = now;
+    steps += moved && !young && ends < MOST_ENDS ? 1 : 0;
+    String bytes =
+        steps > 0 && serviceState.bytes() > 0
+            ? Format.bytes(serviceState.bytes()) + " read and written so far"
+            : "";
+    return join(progressText, bytes);
+  }
+
+  private State never(String what) {
+    return new State(steps, service.unit() + " " + what, true);
+  }
+}

@@ -1,0 +1,240 @@
+package io.groundwork.controller.engine.plan;
+
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.Firewall;
+import io.groundwork.agent.resource.Packages;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.RevertContext;
+import io.groundwork.agent.resource.SeLinux;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Reverses the phases of an install. On every host, the last phase is reverted first. A component
+ * that others depend on is reverted only when their services have stopped on all hosts. What
+ * several components need, such as a user, is reverted with the last of them.
+ */
+public final class ResetPlan {
+  private final PhaseList install;
+  private final PhaseList allPhases;
+  private final boolean deletesData;
+  private final List<AdoptedMember> adopted;
+
+  ResetPlan(
+      PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
+    this.install = install;
+    this.allPhases = allPhases;
+    this.deletesData = deletesData;
+    this.adopted = adopted;
+  }
+
+  /**
+   * Returns the plan, or refuses the run if it would delete more than the cluster's own data.
+   *
+   * @param install the install phases of the selected hosts and components
+   * @param allPhases the install phases of all hosts and components, to keep what the others need
+   * @param deletesData whether to delete data and logs, too
+   * @param adopted the members whose former installation must stay whole
+   */
+  public static ResetPlan of(
+      RunContext context,
+      PlanContext planContext,
+      PhaseList install,
+      PhaseList allPhases,
+      boolean deletesData,
+      List<AdoptedMember> adopted) {
+    if (deletesData) {
+      new FormerInstallation(adopted).requireDeletable(context, planContext, install);
+    }
+    return new ResetPlan(install, allPhases, deletesData, adopted);
+  }
+
+  /** Returns the phases of the reset. */
+  public PhaseList phaseList() {
+    List<Phase> phases = new ArrayList<>();
+    for (int i = install.phases().size() - 1; i >= 0; i--) {
+      phases.add(reverse(i));
+    }
+    return new PhaseList(phases);
+  }
+
+  /** Returns the resources that are left in place, by host. */
+  public Map<String, List<String>> leftInPlace() {
+    Map<String, List<String>> left = new TreeMap<>();
+    for (Phase phase : install.phases()) {
+      phase
+          .resourcesByHost()
+          .forEach(
+              (host, work) ->
+                  left.computeIfAbsent(host, h -> new ArrayList<>())
+                      .addAll(revert(host).leftInPlace(work)));
+    }
+    left.values().removeIf(List::isEmpty);
+    return left;
+  }
+
+  private Phase reverse(int index) {
+    Phase phase = install.phases().get(index);
+    Map<String, List<Resource>> work = new LinkedHashMap<>();
+    phase
+        .resourcesByHost()
+        .forEach(
+            (host, resources) -> {
+              Set<String> needed = neededByOthers(index, host);
+              List<Resource> own =
+                  resources.stream().filter(r -> !needed.contains(r.id())).toList();
+              work.put(
+                  host,
+                  new FormerInstallation(adopted).spare(phase, host, reverse(phase, host, own)));
+            });
+    return new Phase(phase.component(), "Take back " + phase.title(), work).withGates(gates(phase));
+  }
+
+  private List<Resource> reverse(Phase phase, String host, List<Resource> resources) {
+    List<Resource> back = new ArrayList<>(revert(host).revert(resources));
+    if (resources.stream().anyMatch(Packages.class::isInstance)) {
+      for (HostPhase hostPhase : install.hostPhases(host)) {
+        if (hostPhase.phase().component().equals(phase.component())) {
+          back.addAll(HostRevert.removeEmptyDirectories(hostPhase.resources()));
+        }
+      }
+    }
+    return back;
+  }
+
+  /**
+   * Returns the ids of the resources that another component on the host needs, too, and that stay
+   * with it: it is not reset, or it is reverted after this phase.
+   */
+  private Set<String> neededByOthers(int index, String host) {
+    String component = install.phases().get(index).component();
+    Set<String> reverted = new TreeSet<>();
+    List<HostPhase> others = new ArrayList<>();
+    for (HostPhase hostPhase : install.hostPhases(host)) {
+      String other = hostPhase.phase().component();
+      reverted.add(other);
+      if (hostPhase.index() < index && !other.equals(component)) {
+        others.add(hostPhase);
+      }
+    }
+    allPhases.hostPhases(host).stream()
+        .filter(hostPhase -> !reverted.contains(hostPhase.phase().component()))
+        .forEach(others::add);
+    return others.stream()
+        .flatMap(hostPhase -> hostPhase.resources().stream())
+        .map(Resource::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Gate> gates(Phase phase) {
+    List<Resource> all = phase.resourcesByHost().values().stream().flatMap(List::stream).toList();
+    if (all.stream().anyMatch(r -> r instanceof Firewall || r instanceof SeLinux)) {
+      return phase.gates();
+    }
+    return all.stream().anyMatch(Resource::servesOtherHosts)
+        ? List.of(new HostBarrier(phase.component(), phase.resourcesByHost().size()))
+        : List.of();
+  }
+
+  private HostRevert revert(String host) {
+    List<Resource> put = new ArrayList<>();
+    install.hostPhases(host).forEach(hostPhase -> put.addAll(hostPhase.resources()));
+    return new HostRevert(put, keep(host, put), deletesData);
+  }
+
+  /** Returns the packages that other resources need, and the tools for disks that stay mounted. */
+  private List<String> keep(String host, List<Resource> put) {
+    Set<String> keep = new TreeSet<>();
+    for (HostPhase hostPhase : allPhases.hostPhases(host)) {
+      for (Resource resource : hostPhase.resources()) {
+        if (resource instanceof Packages packages && !put.contains(resource)) {
+          packages.wanted().forEach(one -> keep.add(one.name()));
+        } else if (resource instanceof DataDisk) {
+          keep.add(DataDisk.TOOLS);
+        }
+      }
+    }
+    return List.copyOf(keep);
+  }
+
+  /**
+   * A gate that always passes. It makes later phases wait until all hosts have completed this one,
+   * so that its services have stopped everywhere.
+   */
+  private record HostBarrier(String component, int hosts) implements Gate {
+    @Override
+    public String name() {
+      return "ended everywhere";
+    }
+
+    @Override
+    public Duration timeout() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public Verdict check(NodeQueries nodeQueries) {
+      return new Verdict.Pass("on " + hosts + (hosts == 1 ? " host" : " hosts"));
+    }
+  }
+
+  /** Determines the resources that revert an install on one host. */
+  record HostRevert(RevertContext revertContext) {
+
+    /**
+     * @param put all resources that the inventory assigns to the host, in the order of an install
+     * @param keep packages that other resources on the host still need
+     * @param data whether to delete data and logs, too
+     */
+    HostRevert(List<Resource> put, List<String> keep, boolean data) {
+      this(new RevertContext(put, keep, data));
+    }
+
+    /**
+     * Returns the resources that revert the given ones, in reverse order.
+     *
+     * @param resources some of those that were installed
+     */
+    List<Resource> revert(List<Resource> resources) {
+      List<Resource> back = new ArrayList<>();
+      for (int i = resources.size() - 1; i >= 0; i--) {
+        back.addAll(resources.get(i).revert(revertContext));
+      }
+      back.addAll(RevertContext.withoutRecords(resources));
+      return back;
+    }
+
+    /** Returns the ids of the resources that are left in place. */
+    List<String> leftInPlace(List<Resource> resources) {
+      return resources.stream().filter(r -> r.isLeft(revertContext)).map(Resource::id).toList();
+    }
+
+    /**
+     * Returns the removal of a component's directories that may have contained files from packages.
+     */
+    static List<Resource> removeEmptyDirectories(List<Resource> own) {
+      List<Resource> all = new ArrayList<>();
+      for (Resource resource : own) {
+        if (resource instanceof Directory directory) {
+          all.add(0, new Directory.Reverted(directory.path(), false));
+        }
+      }
+      return all;
+    }
+  }
+}

@@ -1,0 +1,250 @@
+package io.groundwork.controller.engine.plan;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.plan.ClusterPlan.Item;
+import io.groundwork.controller.engine.plan.PlannedChanges.Change;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.PlanFile;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.report.history.LogEntry;
+import io.groundwork.controller.report.history.RunLog;
+import io.groundwork.inventory.value.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plan that was saved with {@code plan --out} and reviewed. It applies only while a new plan is
+ * the same: the machines have the same differences from the inventory, and would be changed to the
+ * same state.
+ */
+public final class SavedPlan {
+  /** Each read returns another value. Components make ids of new clusters from it. */
+  private static final String RANDOM = "/proc/sys/kernel/random/uuid";
+
+  private static final int NAMED = 3;
+
+  private final Path file;
+  private final RunLog log;
+  private final LogEntry inputs;
+
+  private SavedPlan(Path file, RunLog log) {
+    this.file = file;
+    this.log = log;
+    this.inputs = log.first("plan");
+  }
+
+  /**
+   * Reads a saved plan.
+   *
+   * @param version the version of Groundwork that would apply it
+   * @throws InvalidInputException if it is no plan, is damaged, or was made by a later version
+   */
+  public static SavedPlan read(Path file, String version) {
+    if (!Files.isRegularFile(file)) {
+      throw unusable(file, "there is no such file", "Check the path, or make a new plan.");
+    }
+    RunLog log;
+    try {
+      log = RunLog.read(file);
+    } catch (IOException e) {
+      throw unusable(file, "cannot be read: " + e.getMessage(), "Check its permissions.");
+    }
+    if (log.entries().isEmpty() || !log.entries().get(0).kind().equals("start")) {
+      throw unusable(
+          file,
+          "it is not a plan that 'groundwork plan --out FILE' has saved",
+          "If it is the inventory, use -i " + file + ".");
+    }
+    long changes = log.first("summary").number("would_change");
+    if (log.damaged() > 0 || !log.ended() || changes != log.of("resource").size()) {
+      throw unusable(
+          file, "the file is damaged or incomplete", "Make a new plan, or copy it again.");
+    }
+    if (log.of("plan").isEmpty()) {
+      throw unusable(
+          file, "it is the log of a run", "Save a plan with 'groundwork plan --out FILE'.");
+    }
+    String other = log.first("start").text("version");
+    if (isLater(other, version)) {
+      throw unusable(
+          file,
+          "it was made by Groundwork " + other + ", and this is " + version,
+          "Apply it with that version, or make and review a new plan with this one.");
+    }
+    return new SavedPlan(file, log);
+  }
+
+  /** A later version may plan steps that this one cannot compare; an earlier one does not. */
+  private static boolean isLater(String other, String version) {
+    Version saved = ServiceStartRecord.parseVersion(other);
+    Version own = ServiceStartRecord.parseVersion(version);
+    return saved != null && own != null && saved.compareTo(own) > 0;
+  }
+
+  private static InvalidInputException unusable(Path file, String why, String next) {
+    return new InvalidInputException("plan " + file, why, next);
+  }
+
+  /** Returns the inventory that the plan was made from. */
+  public String inventory() {
+    return log.inventory();
+  }
+
+  /** Returns the hosts and roles that the plan was limited to; empty for all. */
+  public List<String> limit() {
+    return inputs.list("limit");
+  }
+
+  /** Returns the components that the plan was limited to; empty for all. */
+  public List<String> only() {
+    return inputs.list("only");
+  }
+
+  /** Returns the random values of the hosts, to be saved with a plan. */
+  public static Map<String, String> randomValues(PlanContext planContext) {
+    Map<String, String> values = new TreeMap<>();
+    planContext
+        .facts()
+        .forEach(
+            (host, facts) -> {
+              FileFact random = facts.files().get(RANDOM);
+              if (random != null) {
+                values.put(host, random.content().strip());
+              }
+            });
+    return values;
+  }
+
+  /** Returns the context with the random values of the plan, so that new ids are as reviewed. */
+  public PlanContext withSavedRandomValues(PlanContext planContext) {
+    Map<?, ?> values = inputs.fields().get("random") instanceof Map<?, ?> map ? map : Map.of();
+    Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
+    facts.replaceAll(
+        (host, each) -> {
+          FileFact random = each.files().get(RANDOM);
+          return random != null && values.get(host) instanceof String value
+              ? each.with(RANDOM, random.with(value))
+              : each;
+        });
+    return new PlanContext(
+        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+  }
+
+  /**
+   * Refuses to continue if a new plan is not the same for all hosts that take part in this run.
+   * Unreachable hosts and the other members of their clusters do not.
+   *
+   * @throws RunAbortedException if it is not; what has changed was reported for each host
+   */
+  public void requireSame(RunContext context, ClusterPlan plan) {
+    PlannedChanges reviewed = new PlannedChanges();
+    Set<String> missing = new LinkedHashSet<>(context.runInputs().inventory().hosts().keySet());
+    missing.removeAll(plan.planContext().facts().keySet());
+    for (LogEntry entry : log.of("resource")) {
+      if (!missing.contains(entry.host())) {
+        reviewed.add(
+            new Change(
+                entry.host(), entry.text("component"), entry.text("phase"), entry.text("resource")),
+            entry.objects("differences").stream().map(SavedPlan::difference).toList());
+      }
+    }
+    Map<Change, List<Difference>> saved = reviewed.byResource();
+    Map<Change, List<Difference>> current =
+        changes(plan, InventorySecrets.mask(context.runInputs().inventory()));
+    Map<String, List<String>> reasons = new TreeMap<>();
+    Set<Change> all = new LinkedHashSet<>(saved.keySet());
+    all.addAll(current.keySet());
+    for (Change change : all) {
+      String reason = reason(saved.get(change), current.get(change));
+      if (!reason.isEmpty()) {
+        reasons
+            .computeIfAbsent(change.host(), host -> new ArrayList<>())
+            .add(change.resource() + " " + reason);
+      }
+    }
+    reasons.forEach((host, each) -> context.report(failure(host, each)));
+    if (!reasons.isEmpty()) {
+      throw new RunAbortedException("the plan no longer applies");
+    }
+  }
+
+  private static Difference difference(LogEntry entry) {
+    return new Difference(entry.text("what"), entry.text("seen"), entry.text("wanted"));
+  }
+
+  private static Map<Change, List<Difference>> changes(
+      ClusterPlan plan, UnaryOperator<String> mask) {
+    PlannedChanges changes = new PlannedChanges();
+    for (List<Item> items : plan.itemsByHost().values()) {
+      for (Item item : items) {
+        if (item.hasDrift()) {
+          Phase phase = item.hostPhase().phase();
+          changes.add(
+              new Change(
+                  item.hostPhase().host(), phase.component(), phase.title(), item.resource().id()),
+              PlanFile.recorded(item.observation().drift().differences(), mask));
+        }
+      }
+    }
+    return changes.byResource();
+  }
+
+  /** Returns what has changed since the plan was made; empty if it is the same. */
+  private static String reason(
+      @Nullable List<Difference> saved, @Nullable List<Difference> current) {
+    if (saved == null || current == null) {
+      return saved == null ? "needs a change, too" : "needs no change any more";
+    }
+    for (Difference now : current) {
+      Difference before =
+          saved.stream()
+              .filter(each -> each.what().equals(now.what()))
+              .findFirst()
+              .orElse(new Difference(now.what(), "", ""));
+      if (!now.wanted().equals(before.wanted())) {
+        return "would not become what was planned: "
+            + news(now.what(), before.wanted(), now.wanted());
+      } else if (!now.seen().equals(before.seen())) {
+        return "was changed on the host: " + news(now.what(), before.seen(), now.seen());
+      }
+    }
+    return saved.size() == current.size() ? "" : "needs fewer changes";
+  }
+
+  /** Returns the first line that only the new text has, or the aspect if there is none. */
+  private static String news(String what, String before, String now) {
+    Set<String> known = before.lines().collect(Collectors.toSet());
+    return now.lines().filter(line -> !known.contains(line)).findFirst().orElse(what).strip();
+  }
+
+  private Event.Failed failure(String host, List<String> reasons) {
+    int more = reasons.size() - NAMED;
+    return new Event.Failed(
+        host,
+        "changed since the plan was made",
+        String.join("; ", reasons.subList(0, Math.min(NAMED, reasons.size())))
+            + (more > 0 ? "; and " + more + " more" : ""),
+        "Nothing was changed. Make and review a new plan: groundwork plan --out " + file,
+        ExitCodes.FAILED);
+  }
+}

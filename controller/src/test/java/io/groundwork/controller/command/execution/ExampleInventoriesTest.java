@@ -1,0 +1,86 @@
+package io.groundwork.controller.command.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion.VersionFlag;
+import io.groundwork.controller.command.CommandLineFactory;
+import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.inventory.schema.InventorySchema;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Validates the example inventories, and what Kafka 4 does not allow, as a user does. */
+class ExampleInventoriesTest {
+  private static final Path EXAMPLES = Path.of("../inventory/examples");
+  private static final JsonSchema SCHEMA =
+      JsonSchemaFactory.getInstance(VersionFlag.V202012)
+          .getSchema(InventorySchema.generate(new ComponentRegistry().schemas()));
+
+  /** Runs the command without its output, and returns its exit code. */
+  private static int validate(Path file) {
+    PrintStream out = System.out;
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    try {
+      return CommandLineFactory.run(System.nanoTime(), "validate", "-i", file.toString());
+    } finally {
+      System.setOut(out);
+    }
+  }
+
+  /** Returns all examples except those with secrets from the environment. */
+  static List<Path> examples() throws IOException {
+    try (Stream<Path> files = Files.list(EXAMPLES)) {
+      return files.filter(file -> !file.endsWith("sudo-password.yaml")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  void everyExampleIsValid(Path example) {
+    assertThat(validate(example)).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  void theSchemaForEditorsAcceptsEveryExample(Path example) throws IOException {
+    assertThat(SCHEMA.validate(new YAMLMapper().readTree(Files.readString(example)))).isEmpty();
+  }
+
+  /** Each of these settings alone contradicts the others. */
+  @ParameterizedTest
+  @CsvSource({
+    "/hosts/node2/kafka-controller/id, 0",
+    "/components/kafka-controller/port, 9092",
+    "/components/kafka/version, 3.9.2",
+    "/components/kafka/features, 4.5",
+    "/components/kafka/chroot, /kafka",
+    "/components/kafka/metadata, zookeeper"
+  })
+  void aSettingThatDoesNotFitKafka4IsRefused(String path, String value) {
+    HostsYaml inventory = HostsYaml.read(EXAMPLES.resolve("three-nodes.yaml"));
+    assertThat(validate(inventory.set(path, value).write())).isEqualTo(5);
+  }
+
+  @Test
+  void brokersOfKafka4WithoutControllersAreRefused() {
+    HostsYaml inventory = HostsYaml.read(EXAMPLES.resolve("three-nodes.yaml"));
+    for (String host : inventory.hosts()) {
+      inventory
+          .set("/hosts/" + host + "/roles", "[kafka]")
+          .remove("/hosts/" + host + "/kafka-controller");
+    }
+    assertThat(validate(inventory.write())).isEqualTo(5);
+  }
+}

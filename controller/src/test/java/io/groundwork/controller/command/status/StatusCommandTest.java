@@ -1,0 +1,156 @@
+package io.groundwork.controller.command.status;
+
+import static io.groundwork.controller.engine.RunScenario.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.FakeComponent;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.report.Event.ClusterStatus;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.history.RunLogs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(20)
+class StatusCommandTest {
+  private final RunScenario scenario = new RunScenario();
+  private final AtomicReference<Verdict> quorum = new AtomicReference<>(new Verdict.Pass("one"));
+  private final FakeComponent keeper = scenario.component("keeper", "keeper");
+  @TempDir Path runs;
+
+  @BeforeEach
+  void oneHostWithOneService() {
+    scenario.host("a", "keeper");
+    scenario.phase(
+        keeper,
+        "Start",
+        false,
+        null,
+        List.of(
+            scenario.gate("keeper", "quorum", null, false, quorum),
+            scenario.gate("keeper", "round trip", null, true, quorum)),
+        service("keeper", "/etc/keeper"));
+  }
+
+  private List<StatusLine> status() {
+    scenario.run(new StatusOperation(false, new RunLogs(runs)));
+    return scenario.events(ClusterStatus.class).get(0).lines();
+  }
+
+  /** Kubernetes has no such gate, and its only control plane must not stop. */
+  @Test
+  void noHostIsSaidToBeFreeToStopWithoutAGateThatProvesIt() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    assertThat(status().toString()).contains("1 of 1 running").doesNotContain("may stop");
+  }
+
+  @Test
+  void aHealthyClusterIsDescribedWithoutWriting() {
+    keeper.stopGates.add(scenario.gate("keeper", "others suffice", null, false, quorum));
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    assertThat(status())
+        .containsExactly(
+            new StatusLine("keeper", null, "members", Level.PASS, "1 of 1 running"),
+            new StatusLine("keeper", null, "quorum", Level.PASS, "one"),
+            new StatusLine("keeper", null, "may stop now", Level.PASS, "a"));
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.journal.lines()).doesNotContain("gate round trip", "a lock");
+  }
+
+  @Test
+  void aClosedGateNeedsAttention() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    quorum.set(new Verdict.NotYet("no leader"));
+    assertThat(status())
+        .contains(new StatusLine("keeper", null, "quorum", Level.ERROR, "no leader"));
+    assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @Test
+  void aClusterThatIsDownIsNotAsked() {
+    scenario.nodes.get("a").answers =
+        query -> new Answer.Tree(Map.of("active", "failed", "sub", "failed", "seconds", "725"));
+    assertThat(status())
+        .containsExactly(
+            new StatusLine("keeper", null, "members", Level.ERROR, "0 of 1 running"),
+            new StatusLine(
+                "keeper", "a", "away", Level.ERROR, "keeper.service is failed for 12 min"));
+    assertThat(scenario.journal.of("gate quorum")).isEmpty();
+    assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatDependsOnALostMajorityIsNotAsked(boolean isOnlySshDown) {
+    scenario.host("a", "keeper", "broker").facts.listener(1, "keeper.service");
+    scenario.host("b", "keeper").unreachable = "no route to host";
+    scenario.phase(
+        scenario.component("broker", "keeper"),
+        "Start",
+        false,
+        null,
+        List.of(scenario.open("broker", "in sync", null)));
+    quorum.set(isOnlySshDown ? new Verdict.Pass("two") : new Verdict.NotYet("no leader"));
+
+    assertThat(status())
+        .extracting(StatusLine::subject)
+        .contains("quorum", isOnlySshDown ? "in sync" : "not asked");
+    assertThat(scenario.journal.of("gate in sync")).hasSize(isOnlySshDown ? 1 : 0);
+  }
+
+  @Test
+  void aServiceThatWasNeverInstalledIsNotCalledInactive() {
+    scenario.nodes.get("a").answers =
+        query -> new Answer.Tree(Map.of("load", "not-found", "active", "inactive", "sub", "dead"));
+    assertThat(status())
+        .contains(
+            new StatusLine("keeper", "a", "away", Level.ERROR, "keeper.service is not installed"));
+  }
+
+  @Test
+  void theLastRunOnAnUnreachableHostIsNamed() throws IOException {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    scenario.host("b", "keeper").unreachable = "no route to host";
+    scenario.host("c", "keeper").unreachable = "no route to host";
+    pastRun(5, "test", "install", "'whole':['a','b']");
+    pastRun(3, "test", "stop", "'whole':['b']");
+    pastRun(2, "test", "verify", "'whole':['a'],'unreachable':['b']");
+    pastRun(1, "other", "install", "'whole':['b','c']");
+
+    assertThat(status())
+        .filteredOn(line -> line.component().equals("hosts"))
+        .extracting(line -> line.host() + ": " + line.text())
+        .containsExactly(
+            "b: last run there: groundwork stop by ann@desk, 3 h 0 min ago",
+            "c: no recent run on this machine has reached it");
+    assertThat(scenario.exit()).isEqualTo(4);
+  }
+
+  private void pastRun(int hoursAgo, String cluster, String command, String hosts)
+      throws IOException {
+    Instant began = Instant.now().minus(Duration.ofHours(hoursAgo));
+    String log =
+        """
+        {'event':'start','began':'%s','command':'%s','user':'ann','controller':'desk'}
+        {'event':'inventory','cluster':'%s'}
+        {'event':'summary',%s,'exit':0}
+        """
+            .formatted(began, command, cluster, hosts);
+    Files.writeString(runs.resolve(began.getEpochSecond() + ".jsonl"), log.replace('\'', '"'));
+  }
+}

@@ -1,0 +1,124 @@
+package io.groundwork.controller.component.kubeadm.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.SourceQuery.ImageSearch;
+import io.groundwork.agent.query.SourceQuery.PackageTrial;
+import io.groundwork.agent.query.SourceQuery.PlannedRepository;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.fixture.FakeKubernetesCluster;
+import io.groundwork.controller.fixture.FindingText;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks which packages, modules and images a node is asked for, and what the answers mean. */
+class NodeSupplyTest {
+  private final PlanContextBuilder cluster =
+      PlanContextBuilder.kubernetesNodes("1.34.3").set("/components/kubeadm/cluster", "{}");
+  private final FakeKubernetesCluster node = new FakeKubernetesCluster();
+
+  private List<String> check(String component) {
+    node.queries.clear();
+    Findings findings = new Findings();
+    PlanContextBuilder.component(component)
+        .preflightSources(cluster.planContext(), cluster.host("w1"), node, findings);
+    return FindingText.problems(findings.all());
+  }
+
+  private PackageTrial trial() {
+    assertThat(check("kubeadm")).isEmpty();
+    return node.queries(PackageTrial.class).get(0);
+  }
+
+  @Test
+  void oneRepositoryServesBothFamiliesAndDockersOnlyDnf() {
+    cluster.set(
+        "/components/kubeadm/repository", "{url: 'https://m.example.net/{minor}/{format}'}");
+    cluster.set("/components/kubeadm/docker_repository", "{url: 'https://d.example.net'}");
+    cluster.facts("w1").packageManager("apt");
+    assertThat(trial().repositories())
+        .extracting(PlannedRepository::url)
+        .containsExactly("https://m.example.net/1.34/deb");
+    cluster.facts("w1").packageManager("dnf");
+    assertThat(trial().repositories())
+        .extracting(PlannedRepository::url)
+        .containsExactly("https://m.example.net/1.34/rpm", "https://d.example.net");
+    assertThat(trial().versions()).containsEntry("containerd.io", "");
+  }
+
+  @Test
+  void mistakesInRepositoriesAreNamed() {
+    cluster.set("/components/kubeadm/repository", "{url: 'https://m.example.net/v{version}/deb'}");
+    cluster.set(
+        "/components/kubeadm/docker_repository",
+        "{url: 'https://d.example.net', key: 'http://d.example.net/gpg'}");
+    assertThat(cluster.validate("kubeadm").messages().toString())
+        .contains("unknown placeholder {version}", "is not a valid URL for a key");
+    cluster.set("/components/kubeadm/docker_repository/key", "docker.asc");
+    assertThat(cluster.validate("kubeadm").messages().toString()).contains("key is neither a URL");
+  }
+
+  @Test
+  void aMemberIsAskedOnlyForThePackagesOfAnUpgrade() {
+    cluster.facts("w1").file(KubeNode.MEMBER, "").file(KubeNode.PACKAGED_KUBEADM, "");
+    assertThat(trial().versions())
+        .isEqualTo(Map.of("kubeadm", "1.34.3", "kubelet", "1.34.3", "kubectl", "1.34.3"));
+    node.answers.put(PackageTrial.class, new Answer.Failure("no kubeadm 1.34.3", true));
+    assertThat(check("kubeadm")).containsExactly("E w1 packages-available: no kubeadm 1.34.3");
+    node.answers.put(PackageTrial.class, new Answer.Failure("disk full", false));
+    assertThat(check("kubeadm")).singleElement().asString().startsWith("W w1");
+  }
+
+  @Test
+  void aModuleThatModprobeDoesNotFindIsAnError() {
+    node.answers.put(NodeQuery.ExitCode.class, new Answer.Text("1"));
+    cluster.facts("w1").kernel("6.8.0-1-kvm").fileSystems("overlay");
+    assertThat(check("kubeadm"))
+        .containsExactly(
+            "E w1 module/br_netfilter: /lib/modules/6.8.0-1-kvm has no module br_netfilter");
+  }
+
+  @Test
+  void el10GetsTheModulesOfItsRunningKernelBeforeTheyAreLoaded() {
+    node.answers.put(NodeQuery.ExitCode.class, new Answer.Text("1"));
+    cluster.facts("w1").kernel("6.12.0-55.9.1.el10_0.x86_64").fileSystems("overlay");
+    assertThat(trial().versions()).containsEntry("kernel-modules-extra", "6.12.0-55.9.1.el10_0");
+    assertThat(cluster.resources("kubeadm", "w1").get(0).id()).contains("kernel-modules-extra");
+  }
+
+  @Test
+  void anImageThatCannotBePulledIsAnErrorThatCanBeAccepted() {
+    node.answers.put(ImageSearch.class, new Answer.Failure("not there", true));
+    assertThat(check("kubeadm")).containsExactly("E w1 images-available: not there");
+    assertThat(node.queries(ImageSearch.class).get(0).images())
+        .containsExactly("registry.k8s.io/kube-proxy:v1.34.3", "registry.k8s.io/pause:3.10.1");
+    cluster.set("/hosts/w1/accept", "[images-available]");
+    assertThat(check("kubeadm")).containsExactly("W w1 images-available: not there");
+  }
+
+  @Test
+  void theImageOfAWorkloadIsAskedForByItsCompleteName() {
+    cluster.set("/components/kubernetes-zookeeper", "{version: 3.9.3, storage_class: ours}");
+    cluster.set("/hosts/w1/roles", "[kubeadm, kubernetes-zookeeper]");
+    assertThat(check("kubernetes-zookeeper")).isEmpty();
+    assertThat(node.queries(ImageSearch.class).get(0).images())
+        .containsExactly("docker.io/library/zookeeper:3.9.3");
+  }
+
+  @Test
+  void firewalldTrustsThePodsOnlyIfTheInventoryOpensIt() {
+    cluster.facts("w1").firewalldRunning();
+    assertThat(cluster.resources("kubeadm", "w1")).noneMatch(r -> r.id().contains("firewall-cmd"));
+    cluster.set("/components/baseline/firewall", "open");
+    assertThat(cluster.resources("kubeadm", "w1"))
+        .extracting(Resource::id)
+        .filteredOn(id -> id.contains("--zone=trusted --add-source=10.244"))
+        .hasSize(2);
+  }
+}

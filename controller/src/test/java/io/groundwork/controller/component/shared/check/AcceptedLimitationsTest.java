@@ -1,0 +1,84 @@
+package io.groundwork.controller.component.shared.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.fixture.ProblemRecorder;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.ComponentSchema;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AcceptedLimitationsTest {
+  private final PlanContextBuilder cluster = PlanContextBuilder.nodes(1);
+
+  private Host accepting(String... names) {
+    cluster.set("/hosts/node1/accept", "[" + String.join(", ", names) + "]");
+    return cluster.host("node1");
+  }
+
+  @Test
+  void anUnacceptedFindingIsAnErrorThatSaysHowToAcceptIt() {
+    Findings findings = new Findings();
+    assertThat(
+            AcceptedLimitations.reportLimitation(
+                findings, accepting(), "nfs-server", "seen", "why", "Do."))
+        .isFalse();
+    Finding message = findings.all().get(0);
+    assertThat(message.level()).isEqualTo(Level.ERROR);
+    assertThat(message.action()).contains("hosts.node1.accept: [nfs-server]");
+  }
+
+  @Test
+  void anAcceptedFindingIsAWarning() {
+    Findings findings = new Findings();
+    Host host = accepting("nfs-server");
+    assertThat(
+            AcceptedLimitations.reportLimitation(
+                findings, host, "nfs-server", "seen", "why", "Do."))
+        .isTrue();
+    assertThat(findings.all().get(0).level()).isEqualTo(Level.WARNING);
+    assertThat(
+            AcceptedLimitations.reportLimitation(findings, host, "nfs-mount", "seen", "why", "Do."))
+        .isFalse();
+  }
+
+  @Test
+  void anUnknownNameIsReportedAtItsPosition() {
+    accepting("nfs-sever", "nfs-server");
+    ProblemRecorder problems = new ProblemRecorder();
+    AcceptedLimitations.validate(cluster.inventory(), List.of(new ComponentWithWaiver()), problems);
+    assertThat(problems.messagesWithPlace())
+        .containsExactly("hosts.node1.accept: unknown limitation 'nfs-sever' in accept");
+    assertThat(problems.messagesWithHint())
+        .containsExactly("unknown limitation 'nfs-sever' in accept [expected one of: nfs-server]");
+  }
+
+  /** Replaces the kafka component, which every host has, by one with a waiver. */
+  private static final class ComponentWithWaiver implements Component {
+    private record EmptySettings() {}
+
+    @Override
+    public ComponentSchema schema() {
+      return new ComponentSchema("kafka", EmptySettings.class, true, false, List.of());
+    }
+
+    @Override
+    public HostRequirements requirements(Inventory inventory, Host host) {
+      return new HostRequirements().waivers(List.of("nfs-server"));
+    }
+
+    @Override
+    public List<Phase> phases(PlanContext planContext) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.groundwork.controller.component.shared.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the sandbox options of the systemd units. How systemd rates them is tested on real hosts.
+ */
+class UnitSandboxTest {
+  private final PlanContextBuilder cluster = PlanContextBuilder.threeNodes();
+
+  private List<String> kafka() {
+    return unit("kafka").content().lines().toList();
+  }
+
+  private Unit unit(String name) {
+    return cluster.resource(Unit.class, name, "node1");
+  }
+
+  private void logDirectory(String path) {
+    cluster.set("/hosts/node1/kafka/log_dirs", "[" + path + "]");
+  }
+
+  @Test
+  void servicesHaveNoCapabilitiesAndNoAccessToHomes() {
+    for (String name : List.of("kafka", "zookeeper")) {
+      assertThat(unit(name).content().lines())
+          .contains(
+              "CapabilityBoundingSet=",
+              "NoNewPrivileges=true",
+              "ProtectSystem=full",
+              "ProtectHome=true",
+              "SystemCallFilter=@system-service");
+    }
+  }
+
+  @Test
+  void centOs7GetsOnlySupportedOptions() {
+    cluster.facts("node1").systemd(219);
+    assertThat(kafka())
+        .contains(
+            "CapabilityBoundingSet=",
+            "ProtectSystem=full",
+            "ProtectHome=true",
+            "PrivateDevices=true")
+        .noneMatch(line -> line.matches("(NoNew|Restrict|SystemCall|Lock|Remove|ProtectK).*"));
+  }
+
+  @Test
+  void systemdWithoutTheSystemServiceGroupGetsNoFilter() {
+    cluster.facts("node1").systemd(237);
+    assertThat(kafka())
+        .contains("NoNewPrivileges=true", "LockPersonality=true")
+        .noneMatch(line -> line.startsWith("SystemCallFilter") || line.startsWith("ProtectClock"));
+  }
+
+  @Test
+  void optionsThatWouldBlockADataDirectoryAreOmitted() {
+    logDirectory("/home/kafka");
+    assertThat(kafka()).doesNotContain("ProtectHome=true").contains("ProtectSystem=full");
+    logDirectory("/usr/local/kafka");
+    assertThat(kafka()).doesNotContain("ProtectSystem=full").contains("ProtectHome=true");
+    logDirectory("/boot/kafka");
+    assertThat(kafka()).doesNotContain("ProtectSystem=full");
+    logDirectory("/homes/kafka");
+    assertThat(kafka()).contains("ProtectHome=true", "ProtectSystem=full");
+  }
+
+  @Test
+  void aDataDirectoryBehindALinkDisablesTheProtection() {
+    logDirectory("/data/kafka");
+    assertThat(kafka()).contains("ProtectHome=true");
+    cluster.facts("node1").link("/data");
+    assertThat(kafka())
+        .doesNotContain("ProtectHome=true", "PrivateDevices=true", "ProtectSystem=full")
+        .contains("NoNewPrivileges=true");
+  }
+
+  @Test
+  void programsBehindALinkDisableTheProtection() {
+    cluster.facts("node1").link("/opt");
+    assertThat(kafka()).doesNotContain("ProtectHome=true").contains("NoNewPrivileges=true");
+  }
+
+  @Test
+  void aDropInDisablesTheProtectionOfHomes() {
+    cluster.facts("node1").directory("/etc/systemd/system/kafka.service.d", "jmx.conf");
+    assertThat(kafka()).doesNotContain("ProtectHome=true").contains("ProtectSystem=full");
+    assertThat(unit("zookeeper").content().lines()).contains("ProtectHome=true");
+  }
+
+  @Test
+  void aFileNamedByAPropertyStaysReadable() {
+    property("ssl.keystore.location", "/etc/kafka/keystore.p12");
+    assertThat(kafka()).contains("ProtectHome=true", "ProtectSystem=full");
+    property("listener.name.x.sasl.jaas.config", "M required keyTab=\"/home/kafka/k.keytab\";");
+    assertThat(kafka()).doesNotContain("ProtectHome=true").contains("ProtectSystem=full");
+  }
+
+  private void property(String name, String value) {
+    cluster.set("/hosts/node1/kafka/properties/" + name, value);
+  }
+
+  @Test
+  void aCapabilityGrantedByADropInIsKept() {
+    String place = "/etc/systemd/system/kafka.service.d/port.conf#AmbientCapabilities";
+    cluster.facts("node1").file(place, "AmbientCapabilities=CAP_NET_BIND_SERVICE");
+    assertThat(kafka()).contains("CapabilityBoundingSet=CAP_NET_BIND_SERVICE");
+    assertThat(unit("zookeeper").content().lines()).contains("CapabilityBoundingSet=");
+  }
+
+  /**
+   * Facts include the content of files only up to 4096 bytes. Without the content of the unit, the
+   * running version would be unknown.
+   */
+  @Test
+  void theUnitFitsIntoTheRecordOfItsStart() {
+    assertThat(unit("kafka").content().length()).isLessThan(3500);
+  }
+}

@@ -1,0 +1,81 @@
+package io.groundwork.controller.engine.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.Verdict.Never;
+import io.groundwork.controller.component.Verdict.NotYet;
+import io.groundwork.controller.component.Verdict.Pass;
+import io.groundwork.controller.engine.FakeTicker;
+import io.groundwork.controller.engine.ScriptedGate;
+import java.time.Duration;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+class GatePollerTest {
+  private final FakeTicker ticker = new FakeTicker();
+  private final GatePoller gatePoller =
+      new GatePoller(
+          ticker,
+          (host, query) -> new Answer.Failure("unexpected query", false),
+          event -> {},
+          s -> false);
+  private int polls;
+
+  /** Waits up to 90 seconds for the verdict, which the script returns by the number of the poll. */
+  private Verdict await(IntFunction<Verdict> script) throws InterruptedException {
+    Gate gate = new ScriptedGate(Duration.ofSeconds(90), () -> script.apply(polls++));
+    return gatePoller.await(gate, GateTimeout.of(gate));
+  }
+
+  @Test
+  void anOpenGateIsCheckedOnceWithoutWaiting() throws InterruptedException {
+    assertThat(await(n -> new Pass("open"))).isEqualTo(new Pass("open"));
+    assertThat(ticker.waits()).isEmpty();
+  }
+
+  @Test
+  void aClosedGateIsCheckedUntilItOpens() throws InterruptedException {
+    assertThat(await(n -> n < 5 ? new NotYet("at " + n) : new Pass("open")))
+        .isEqualTo(new Pass("open"));
+    assertThat(ticker.waits()).hasSize(5);
+  }
+
+  @Test
+  void theIntervalGrowsFromFiftyMillisecondsToOneSecond() throws InterruptedException {
+    Verdict unused = await(n -> new NotYet("no"));
+    assertThat(ticker.waits().get(0)).isEqualTo(Duration.ofMillis(50));
+    assertThat(ticker.waits()).allMatch(w -> w.compareTo(Duration.ofSeconds(1)) <= 0);
+    assertThat(ticker.waits()).contains(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void theLastReasonIsReturnedAtTheTimeout() throws InterruptedException {
+    assertThat(await(n -> new NotYet("reason " + n)))
+        .isEqualTo(new NotYet("reason " + (polls - 1)));
+    assertThat(ticker.nanos()).isEqualTo(Duration.ofSeconds(90).toNanos());
+  }
+
+  @Test
+  void aPermanentlyClosedGateIsNotWaitedFor() throws InterruptedException {
+    assertThat(await(n -> n == 0 ? new NotYet("no") : new Never("never")))
+        .isEqualTo(new Never("never"));
+    assertThat(polls).isEqualTo(2);
+  }
+
+  @Test
+  void anInterruptEndsTheWaitAtOnce() {
+    assertThatThrownBy(
+            () ->
+                await(
+                    n -> {
+                      Thread.currentThread().interrupt();
+                      return new NotYet("no");
+                    }))
+        .isInstanceOf(InterruptedException.class);
+    assertThat(polls).isEqualTo(1);
+  }
+}
