@@ -225,7 +225,7 @@ class DynamicReconfigTest {
     cluster.set("/components/zookeeper/dynamic_reconfig", "false");
     assertThat(errors()).isEmpty();
     assertThat(stages()).hasSize(1);
-    assertThat(resources("Finish", "node1")).hasSize(2);
+    assertThat(resources("Finish", "node1")).noneMatch(r -> r instanceof File.Reverted);
     cluster.facts("node1").directory("/var/lib/groundwork/zookeeper", "super");
     assertThat(resources("Finish", "node1"))
         .anyMatch(r -> r instanceof File.Reverted file && file.path().equals(LIST))

@@ -178,6 +178,6 @@ class FormerMemberChecksTest {
     runs(1, "weight.1=2");
 
     assertThat(problems())
-        .containsExactly("E node1 zookeeper-takeover: the running ZooKeeper cannot be taken over");
+        .containsExactly("E node1 zookeeper-takeover: ZooKeeper cannot be taken over");
   }
 }
