@@ -250,4 +250,14 @@ class KubernetesUpgradeTest {
         .hasMessageContaining("--limit");
     assertThat(actions).isEmpty();
   }
+
+  @Test
+  void aPlanRefusesTheSameLimit() {
+    needsAll();
+    scenario.limit = List.of("w1");
+
+    assertThatThrownBy(() -> scenario.run(new PlanCommand()))
+        .isInstanceOf(InvalidInputException.class)
+        .hasMessageContaining("--limit");
+  }
 }
