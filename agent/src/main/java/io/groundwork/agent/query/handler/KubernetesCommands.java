@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +35,7 @@ final class KubernetesCommands {
   /** Longer than kubeadm needs to join, and short enough to be worthless soon. */
   private static final String TOKEN_LIFETIME = "15m";
 
+  private final Map<Class<?>, Handler<KubernetesQuery>> handlers = new HashMap<>();
   private final Path root;
   private final CommandRunner commands;
 
@@ -42,58 +45,61 @@ final class KubernetesCommands {
   KubernetesCommands(Path root, CommandRunner commands) {
     this.root = root;
     this.commands = commands;
+    on(
+        KubernetesQuery.Read.class,
+        (q, limit) -> text(limit, Kubectl.command("get", "--raw", q.path())));
+    on(KubernetesQuery.Objects.class, (q, limit) -> lines(limit, list(q)));
+    on(KubernetesQuery.Differences.class, (q, limit) -> differences(limit, q.manifest()));
+    on(JoinCredentials.class, (q, limit) -> credentials(limit, q.config()));
+    on(
+        KubernetesQuery.Images.class,
+        (q, limit) ->
+            text(limit, List.of("ctr", "--namespace=k8s.io", "images", "list", "--quiet")));
+    on(KubernetesQuery.RolledOut.class, (q, limit) -> rolledOut(limit, q));
+    on(KubernetesQuery.Run.class, (q, limit) -> text(limit, inPod(q)));
+    on(
+        KubernetesQuery.PodConnections.class,
+        (q, limit) -> new PodNetwork(root, commands).connect(q));
+    on(KubernetesQuery.Temporary.class, (q, limit) -> temporary(limit, q));
+    on(KubernetesQuery.RemoveNode.class, (q, limit) -> removeNode(q));
+    on(
+        KubernetesQuery.Drain.class,
+        (q, limit) -> new DrainCommands(commands, q.node(), limit).drain());
+    on(
+        KubernetesQuery.EndDrain.class,
+        (q, limit) -> new DrainCommands(commands, q.node(), limit).end(q.awaitsWorkloads()));
+    on(
+        KubernetesQuery.ServersCurrent.class,
+        (q, limit) -> new ControlPlaneCommands(root, commands, q.node(), limit).serversCurrent());
+    on(
+        KubernetesQuery.SaveEtcd.class,
+        (q, limit) -> new ControlPlaneCommands(root, commands, q.node(), limit).saveEtcd(q.file()));
+    on(
+        KubernetesQuery.ProgramVersion.class,
+        (q, limit) -> new ProgramVersions(root, commands).answer(q));
+    on(
+        KubernetesQuery.AdminConfig.class,
+        (q, limit) -> new Answer.Text(Files.readString(root.resolve(Kubectl.ADMIN.substring(1)))));
+  }
+
+  /** Answers one type of query within a time limit. */
+  private interface Handler<Q> {
+    Answer answer(Q query, Duration limit) throws IOException;
+  }
+
+  private <Q> void on(Class<Q> type, Handler<Q> handler) {
+    handlers.put(type, (query, limit) -> handler.answer(type.cast(query), limit));
+  }
+
+  boolean answers(Class<?> type) {
+    return handlers.containsKey(type);
   }
 
   /** Returns the answer; a {@link Answer.Failure} if a command failed. */
   Answer answer(KubernetesQuery query) {
     Duration limit = Duration.ofMillis(query.timeoutMillis());
     try {
-      if (query instanceof KubernetesQuery.Read read) {
-        return text(limit, Kubectl.command("get", "--raw", read.path()));
-      }
-      if (query instanceof KubernetesQuery.Objects objects) {
-        return lines(limit, list(objects));
-      }
-      if (query instanceof KubernetesQuery.Differences differences) {
-        return differences(limit, differences.manifest());
-      }
-      if (query instanceof JoinCredentials credentials) {
-        return credentials(limit, credentials.config());
-      }
-      if (query instanceof KubernetesQuery.Images) {
-        return text(limit, List.of("ctr", "--namespace=k8s.io", "images", "list", "--quiet"));
-      }
-      if (query instanceof KubernetesQuery.RolledOut rollout) {
-        return rolledOut(limit, rollout);
-      }
-      if (query instanceof KubernetesQuery.Run run) {
-        return text(limit, inPod(run));
-      }
-      if (query instanceof KubernetesQuery.PodConnections connections) {
-        return new PodNetwork(root, commands).connect(connections);
-      }
-      if (query instanceof KubernetesQuery.Temporary temporary) {
-        return temporary(limit, temporary);
-      }
-      if (query instanceof KubernetesQuery.RemoveNode removal) {
-        return removeNode(removal);
-      }
-      if (query instanceof KubernetesQuery.Drain drain) {
-        return new DrainCommands(commands, drain.node(), limit).drain();
-      }
-      if (query instanceof KubernetesQuery.EndDrain end) {
-        return new DrainCommands(commands, end.node(), limit).end(end.awaitsWorkloads());
-      }
-      if (query instanceof KubernetesQuery.ServersCurrent servers) {
-        return new ControlPlaneCommands(root, commands, servers.node(), limit).serversCurrent();
-      }
-      if (query instanceof KubernetesQuery.SaveEtcd save) {
-        return new ControlPlaneCommands(root, commands, save.node(), limit).saveEtcd(save.file());
-      }
-      if (query instanceof KubernetesQuery.ProgramVersion version) {
-        return new ProgramVersions(root, commands).answer(version);
-      }
-      return new Answer.Text(Files.readString(root.resolve(Kubectl.ADMIN.substring(1))));
+      return Objects.requireNonNull(handlers.get(query.getClass())).answer(query, limit);
     } catch (IOException e) {
       return new Answer.Failure(ResourceErrors.describe(e), false);
     }

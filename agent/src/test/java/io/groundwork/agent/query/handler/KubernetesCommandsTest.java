@@ -306,4 +306,18 @@ class KubernetesCommandsTest {
     assertThat(answer(query))
         .isEqualTo(new Answer.Failure("no process of pod " + pod + " runs on this node", false));
   }
+
+  @Test
+  void everyTypeOfQueryHasARow() {
+    KubernetesCommands table =
+        new KubernetesCommands(
+            Path.of("unused"),
+            (limit, argv) -> {
+              throw new AssertionError(argv);
+            });
+
+    assertThat(KubernetesQuery.class.getPermittedSubclasses())
+        .isNotEmpty()
+        .allMatch(table::answers);
+  }
 }
