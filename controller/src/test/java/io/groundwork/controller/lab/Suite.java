@@ -38,6 +38,18 @@ public final class Suite {
   /** Encryption, accounts and keys. */
   static final String SECURITY = "security";
 
+  /** Certificates, logins and secrets that a company has already. */
+  static final String LOGINS = "logins";
+
+  /** Kafka Connect, its plug-ins and connectors. */
+  static final String CONNECT = "connect";
+
+  /** A standby cluster, and the fail-over to it. */
+  static final String MIRROR = "mirror";
+
+  /** The page that shows the clusters, in a browser. */
+  static final String CONSOLE = "console";
+
   /** What is particular to ZooKeeper, and to Kafka 3 with it. */
   static final String ZOOKEEPER = "zookeeper";
 
