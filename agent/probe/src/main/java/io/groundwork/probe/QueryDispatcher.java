@@ -26,6 +26,7 @@ import io.groundwork.probe.moves.PreferredLeaders;
 import io.groundwork.probe.moves.ReplicaDirectories;
 import io.groundwork.probe.moves.RunningReassignments;
 import io.groundwork.probe.quorum.ControllerClient;
+import io.groundwork.probe.quorum.MetadataLogEpochs;
 import io.groundwork.probe.quorum.MetadataLogMigration;
 import io.groundwork.probe.quorum.MetadataLogVoters;
 import io.groundwork.probe.quorum.QuorumChanges;
@@ -91,6 +92,12 @@ public final class QueryDispatcher {
         MigrationQuery.MoveController.class,
         (q, time) ->
             MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.moveController(q.broker())));
+    on(
+        MigrationQuery.RaiseEpochs.class,
+        (q, time) -> {
+          Map<String, Map<Integer, Integer>> epochs = MetadataLogEpochs.read(q.directory());
+          return MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.raiseEpochs(epochs));
+        });
     on(
         MigrationQuery.ReturnController.class,
         (q, time) ->

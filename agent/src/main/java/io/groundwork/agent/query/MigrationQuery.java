@@ -60,6 +60,15 @@ public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
       implements MigrationQuery {}
 
   /**
+   * Raises the partition epochs in ZooKeeper to those in the log of a stopped controller. Answered
+   * with {@link Answer.Text}; nothing changes if a broker is the controller.
+   *
+   * @param directory the controller's data directory on this node
+   */
+  record RaiseEpochs(String directory, String connect, String chroot, int timeoutMillis)
+      implements MigrationQuery {}
+
+  /**
    * Lets the brokers elect a controller among themselves again, after the controllers have stopped.
    * Answered with {@link Answer.Text}; nothing changes if they have one.
    */

@@ -118,12 +118,14 @@ class MigrationIT {
           .assertThat(lab.asRoot(node, "ls /var/lib").lines())
           .contains("kafka-controller.former-1")
           .doesNotContain("kafka-controller");
-      // With too low an epoch, the brokers' controller gives up on what the controllers wrote.
+      // With too low an epoch, the brokers' controller gives up on what the controllers wrote, or
+      // the leaders ignore it.
       softly
           .assertThat(
               lab.asRoot(
                   node,
-                  "cat /var/log/kafka/*.log | grep -c 'already written by another controller' || true"))
+                  "cat /var/log/kafka/*.log | grep -cE 'already written by another controller'"
+                      + "'|leader is already at a newer partition epoch' || true"))
           .isEqualTo("0");
     }
   }

@@ -3,21 +3,11 @@ package io.groundwork.probe.quorum;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MigrationQuery.Log;
 import io.groundwork.agent.query.MigrationQuery.State;
-import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.File;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
  * Reads the state of a migration from the files of a controller's metadata log. Kafka's protocol
@@ -52,33 +42,16 @@ public final class MetadataLogMigration {
   private static Map<String, String> read(File file) throws UnansweredException {
     Map<String, String> last = new TreeMap<>();
     boolean hasOffsets = file.getName().endsWith(".log");
-    try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ)) {
-      ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-      for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
-        for (Record each : batch.isControlBatch() ? List.<Record>of() : batch) {
-          ByteBuffer value = each.value();
-          int type = type(value);
+    MetadataRecords.read(
+        file,
+        (offset, type, fields) -> {
           if (type != NO_OP && hasOffsets) {
-            last.put(Log.LAST_CHANGE, Long.toString(each.offset()));
+            last.put(Log.LAST_CHANGE, Long.toString(offset));
           }
           if (type == MIGRATION_STATE) {
-            last.put(Log.STATE, STATES.get(value.get()).name());
+            last.put(Log.STATE, STATES.get(fields.get()).name());
           }
-        }
-      }
-    } catch (IOException | KafkaException e) {
-      // A running controller deletes old files, so the next attempt may succeed.
-      throw new UnansweredException(file + " cannot be read: " + ClientErrors.describe(e), false);
-    }
+        });
     return last;
-  }
-
-  /** Reads the header of a record: the version of the header, the type, the type's version. */
-  private static int type(ByteBuffer value) {
-    ByteBufferAccessor header = new ByteBufferAccessor(value);
-    int unusedHeaderVersion = header.readUnsignedVarint();
-    int type = header.readUnsignedVarint();
-    int unusedVersion = header.readUnsignedVarint();
-    return type;
   }
 }

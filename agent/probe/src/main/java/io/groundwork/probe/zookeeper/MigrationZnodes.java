@@ -147,6 +147,16 @@ public final class MigrationZnodes {
         "broker " + broker + " was the controller; the brokers elect again", false);
   }
 
+  /** Changes nothing behind the back of a broker that is the controller: it caches the versions. */
+  public Answer raiseEpochs(Map<String, Map<Integer, Integer>> epochs)
+      throws KeeperException, InterruptedException {
+    Znode controller = znode("/controller");
+    return new Answer.Text(
+        controller == null || controller.isHeldByBroker()
+            ? "the controllers do not lead the cluster"
+            : "partitions that were behind: " + PartitionVersions.raise(zooKeeper, chroot, epochs));
+  }
+
   /**
    * Removes the controllers' znodes, and raises the brokers' epoch to theirs, in one transaction.
    * With a lower epoch, the next controller could not change any partition that they have written.

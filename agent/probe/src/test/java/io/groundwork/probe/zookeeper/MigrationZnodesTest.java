@@ -27,6 +27,9 @@ class MigrationZnodesTest {
     for (String path : List.of("", "/brokers", "/brokers/ids", "/brokers/ids/4", "/cluster")) {
       server.create("/kafka" + path, "");
     }
+    for (String path : List.of("", "/orders", "/orders/partitions")) {
+      server.create("/kafka/brokers/topics" + path, "");
+    }
     server.create("/kafka/cluster/id", "{\"version\":\"1\",\"id\":\"ours\"}");
     server.create("/kafka/controller_epoch", "5");
     server.flush();
@@ -76,6 +79,47 @@ class MigrationZnodesTest {
     assertThat(server.client().getData("/kafka/controller_epoch", false, null))
         .asString(StandardCharsets.UTF_8)
         .isEqualTo("14");
+  }
+
+  private String createState(int partition) throws Exception {
+    String path = "/kafka/brokers/topics/orders/partitions/" + partition;
+    server.create(path, "");
+    server.create(path + "/state", "{\"leader\":4}");
+    server.flush();
+    return path + "/state";
+  }
+
+  private int version(String path) throws Exception {
+    return server.client().exists(path, false).getVersion();
+  }
+
+  @Test
+  void partitionsGetTheEpochsOfTheControllersAndKeepTheirState() throws Exception {
+    server.create("/kafka/controller", "{\"brokerid\":3000,\"kraftControllerEpoch\":14}");
+    String behind = createState(0);
+    String ahead = createState(1);
+    server.client().setData(ahead, new byte[0], 0);
+    var epochs = Map.of("orders", Map.of(0, 450, 1, 0), "deleted", Map.of(0, 3));
+
+    assertThat(run(at -> at.raiseEpochs(epochs)))
+        .isEqualTo(new Answer.Text("partitions that were behind: 1"));
+
+    assertThat(List.of(version(behind), version(ahead))).containsExactly(450, 1);
+    assertThat(server.client().getData(behind, false, null))
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("{\"leader\":4}");
+    assertThat(run(at -> at.raiseEpochs(epochs)))
+        .isEqualTo(new Answer.Text("partitions that were behind: 0"));
+  }
+
+  @Test
+  void noEpochChangesOnceABrokerIsTheController() throws Exception {
+    String state = createState(0);
+    electBroker(4);
+
+    run(at -> at.raiseEpochs(Map.of("orders", Map.of(0, 3))));
+
+    assertThat(version(state)).isZero();
   }
 
   @Test

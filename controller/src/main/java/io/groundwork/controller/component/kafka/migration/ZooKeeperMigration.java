@@ -213,16 +213,21 @@ public final class ZooKeeperMigration {
     Brokers former = withZooKeeper();
     Gate upToDate = new ZooKeeperUpToDate(former, records);
     InZooKeeper ensemble = records.ensemble();
-    Step giveBack =
+    List<Step> steps = new ArrayList<>();
+    // Each controller is asked, because any of them may lag behind.
+    controllers
+        .reachable()
+        .forEach(each -> steps.add(new EpochsCarriedOver(former, ensemble, each)));
+    steps.add(
         KafkaStep.of(
             former,
             "controller returned to the brokers",
             Duration.ofMinutes(2),
             new MigrationQuery.ReturnController(
-                ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS));
+                ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS)));
     List<Phase> phases = new ArrayList<>();
     phases.add(gates(upToDate));
-    phases.add(stop().withGates(List.of(upToDate)).withSteps(List.of(giveBack)));
+    phases.add(stop().withGates(List.of(upToDate)).withSteps(steps));
     phases.add(setAside());
     String text =
         "the controllers stop, a broker takes their place, and their directories are renamed";

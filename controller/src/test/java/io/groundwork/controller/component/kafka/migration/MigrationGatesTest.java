@@ -194,7 +194,11 @@ class MigrationGatesTest {
 
     assertThat(stop.steps())
         .extracting(Step::name)
-        .containsExactly("controller returned to the brokers");
+        .containsExactly(
+            "partition epochs of controller 3000 in ZooKeeper",
+            "partition epochs of controller 3001 in ZooKeeper",
+            "partition epochs of controller 3002 in ZooKeeper",
+            "controller returned to the brokers");
     assertThat(gate(List.of(stop), "ZooKeeper up to date").check(queries).why())
         .contains("2 records behind");
     znodes.put(Znodes.OFFSET, "700");
