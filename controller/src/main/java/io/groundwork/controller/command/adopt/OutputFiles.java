@@ -2,7 +2,7 @@ package io.groundwork.controller.command.adopt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.groundwork.controller.component.kafka.adoption.InventoryFiles;
+import io.groundwork.controller.component.kafka.adoption.ReferencedFiles;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * The inventory and the folders beside it, with its passwords and plug-ins. They are collected
  * first and written together, and no existing file is replaced.
  */
-public final class OutputFiles implements InventoryFiles {
+public final class OutputFiles implements ReferencedFiles {
 
   private final Path inventory;
   private final String stem;
@@ -78,7 +78,7 @@ public final class OutputFiles implements InventoryFiles {
 
   @Override
   public String value(String host, String name, String value) {
-    if (!InventoryFiles.isSecret(name, value)) {
+    if (!ReferencedFiles.isSecret(name, value)) {
       return value.replace("${", "$${");
     }
     List<String> names = List.of(KafkaProperties.withoutListener(name), name, host + "." + name);

@@ -49,11 +49,11 @@ final class CertificateAuthority {
   private static final Duration TOLERANCE = Duration.ofDays(1);
 
   /** A plan needs the same results for many hosts, and each signature takes milliseconds. */
-  private static final ResultCache<CertificateAuthority> READ = new ResultCache<>();
+  private static final KeyCache<CertificateAuthority> READ = new KeyCache<>();
 
-  private final ResultCache<CertificateAuthority> derived = new ResultCache<>();
-  private final ResultCache<String> certified = new ResultCache<>();
-  private final ResultCache<HostCertificate> issued = new ResultCache<>();
+  private final KeyCache<CertificateAuthority> derived = new KeyCache<>();
+  private final KeyCache<String> certified = new KeyCache<>();
+  private final KeyCache<HostCertificate> issued = new KeyCache<>();
 
   private final ECPrivateKeyParameters key;
   private final X509CertificateHolder certificate;

@@ -104,7 +104,7 @@ record KafkaLines(
   }
 
   private boolean isLeftOut(String name, String value) {
-    String shown = name + "=" + (InventoryFiles.isSecret(name, value) ? "..." : value);
+    String shown = name + "=" + (ReferencedFiles.isSecret(name, value) ? "..." : value);
     if (name.endsWith("replication.factor")
         && value.matches("\\+?[0-9]{1,9}")
         && Integer.parseInt(value) > cluster.brokers().size()) {
@@ -114,7 +114,7 @@ record KafkaLines(
     if (!KafkaProperties.isRead(name, member.version())) {
       return isLeftOutAsUnknown(name, value, shown);
     }
-    if (value.matches("(?s).*\\s#.*") && !InventoryFiles.isSecret(name, value)) {
+    if (value.matches("(?s).*\\s#.*") && !ReferencedFiles.isSecret(name, value)) {
       findings.warn(
           member.host(),
           "property",

@@ -39,11 +39,11 @@ public final class PluginJars {
       Pattern.compile("(kafka|org\\.apache\\.(kafka|zookeeper)|com\\.sun)\\..*");
 
   private final Questions questions;
-  private final InventoryFiles files;
+  private final ReferencedFiles files;
   private final AdoptionFindings findings;
   private @Nullable Set<String> inTarball;
 
-  public PluginJars(Questions questions, InventoryFiles files, AdoptionFindings findings) {
+  public PluginJars(Questions questions, ReferencedFiles files, AdoptionFindings findings) {
     this.questions = questions;
     this.files = files;
     this.findings = findings;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 public final class SettingsReader {
   private final FormerCluster cluster;
   private final FoundMember member;
-  private final InventoryFiles files;
+  private final ReferencedFiles files;
   private final AdoptionFindings findings;
   private final ServiceSettings settings = new ServiceSettings();
   private final DataPlaces places;
@@ -23,7 +23,7 @@ public final class SettingsReader {
       FormerCluster cluster,
       FoundMember member,
       Questions questions,
-      InventoryFiles files,
+      ReferencedFiles files,
       AdoptionFindings findings) {
     this.cluster = cluster;
     this.member = member;

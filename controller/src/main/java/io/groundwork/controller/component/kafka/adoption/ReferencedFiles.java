@@ -4,7 +4,7 @@ import io.groundwork.agent.secret.SecretWords;
 import java.util.regex.Pattern;
 
 /** The files beside the inventory that its settings refer to. */
-public interface InventoryFiles {
+public interface ReferencedFiles {
   /** Names about secrets whose values are none: delegation.token.max.lifetime.ms. */
   Pattern ABOUT_SECRETS =
       Pattern.compile(

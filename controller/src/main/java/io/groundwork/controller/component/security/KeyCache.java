@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps the results of a computation that always gives the same one for the same input. */
-final class ResultCache<T> {
+final class KeyCache<T> {
   private final Map<Object, T> results = new ConcurrentHashMap<>();
 
   /** Computes a result. */
