@@ -82,6 +82,11 @@ public interface LiveChecks {
     return List.of();
   }
 
+  /** Returns the host whose member leads the cluster; null if none does, or none says so. */
+  default @Nullable String leader(NodeQueries nodeQueries) {
+    return null;
+  }
+
   /**
    * Returns the finding that a service could not be asked.
    *

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * The services that the gates of the clusters depend on: which ones run, in which version, and
  * since when the others have been away.
  */
-final class ServiceStates {
+public final class ServiceStates {
   private static final int MILLIS = 5000;
 
   /** The program and the command, without options. */
@@ -55,8 +55,14 @@ final class ServiceStates {
     }
   }
 
+  /** Returns whether a gate of the component depends on a service of the host. */
+  public boolean hasService(String component, String host) {
+    return services.getOrDefault(component, List.of()).stream()
+        .anyMatch(service -> service.host().equals(host));
+  }
+
   /** Returns whether all services of a component run on the host. */
-  boolean isServing(String component, String host) {
+  public boolean isServing(String component, String host) {
     return services.getOrDefault(component, List.of()).stream()
         .filter(service -> service.host().equals(host))
         .allMatch(this::isListening);
@@ -129,7 +135,7 @@ final class ServiceStates {
   }
 
   /** Returns the version that a service of the component was started with; empty if unknown. */
-  private String version(String component, String name) {
+  public String version(String component, String name) {
     Component its = context.runInputs().components().get(component);
     Host host = planContext.inventory().hosts().get(name);
     ServiceStartRecord started =

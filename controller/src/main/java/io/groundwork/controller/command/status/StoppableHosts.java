@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Determines which members could stop now while the others keep their cluster available. */
-final class StoppableHosts {
+public final class StoppableHosts {
   /** For each member, the cluster is asked about all partitions. */
   private static final int MOST_HOSTS = 10;
 
@@ -27,11 +28,24 @@ final class StoppableHosts {
   private final RunContext context;
   private final PlanContext planContext;
   private final ServiceStates services;
+  private final List<StopVerdict> verdicts = new ArrayList<>();
+
+  /**
+   * Whether one member may stop.
+   *
+   * @param obstacle why it must not; null if it may
+   */
+  public record StopVerdict(String component, String host, @Nullable String obstacle) {}
 
   StoppableHosts(RunContext context, PlanContext planContext, ServiceStates services) {
     this.context = context;
     this.planContext = planContext;
     this.services = services;
+  }
+
+  /** Returns the verdicts from which {@link #lines} has made its lines. */
+  List<StopVerdict> verdicts() {
+    return List.copyOf(verdicts);
   }
 
   /** Returns the lines of the components that can be asked. */
@@ -73,6 +87,7 @@ final class StoppableHosts {
     reasons.forEach(
         (host, reason) -> {
           String why = HostExecutor.join(reason);
+          verdicts.add(new StopVerdict(name, host, why.isEmpty() ? null : why));
           (why.isEmpty() ? free : bound.computeIfAbsent(why, each -> new ArrayList<>())).add(host);
         });
     List<StatusLine> lines = new ArrayList<>();

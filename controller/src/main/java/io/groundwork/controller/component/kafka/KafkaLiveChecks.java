@@ -17,6 +17,8 @@ import io.groundwork.controller.component.kafka.broker.UnlistedBrokers;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.OneController;
+import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.component.kafka.controller.VoterEdits;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The live checks of brokers or controllers.
@@ -124,6 +127,19 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     Brokers.of(planContext)
         .filter(brokers -> component.equals(Broker.NAME))
         .ifPresent(brokers -> new OfflineDirectories(brokers).check(nodeQueries, findings));
+  }
+
+  /** A broker leads while it is the controller: with ZooKeeper, or as a combined process. */
+  @Override
+  public @Nullable String leader(NodeQueries nodeQueries) {
+    if (component.equals(Controllers.NAME)) {
+      return Controllers.of(planContext)
+          .map(controllers -> new ActiveController(controllers).activeHost(nodeQueries))
+          .orElse(null);
+    }
+    return Brokers.of(planContext)
+        .map(brokers -> new OneController(brokers).controllingBroker(nodeQueries))
+        .orElse(null);
   }
 
   @Override

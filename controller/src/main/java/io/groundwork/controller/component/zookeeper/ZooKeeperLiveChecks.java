@@ -18,8 +18,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Checks the properties with which members start: their classes, and what a hand-back changes. */
+/**
+ * Checks the properties with which members start: their classes, and what a hand-back changes. Also
+ * finds the leader.
+ */
 record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
   /** The properties without whose class a member does not start. */
   private static final List<String> CLASSES =
@@ -46,6 +50,16 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
         .map(name -> new PropertyChange(name, started.get(name), restored.get(name)))
         .filter(change -> !Objects.equals(change.before(), change.after()))
         .toList();
+  }
+
+  @Override
+  public @Nullable String leader(NodeQueries nodeQueries) {
+    return Ensemble.of(planContext).stream()
+        .flatMap(ensemble -> ensemble.reachable().stream())
+        .filter(member -> SrvrReply.of(member, nodeQueries).mode().equals("leader"))
+        .map(Member::name)
+        .findFirst()
+        .orElse(null);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the disks that hold the data directories, as df on their hosts does. */
 public final class DataDiskUsage {
@@ -32,8 +33,10 @@ public final class DataDiskUsage {
    * The state of the disk of one directory; several may be on the same disk.
    *
    * @param percent how full it is, in bytes or in inodes, whichever is more
+   * @param disk null if the host's disks cannot be measured
    */
-  public record Usage(String host, Level level, int percent, String text) {
+  public record Usage(
+      String host, Level level, int percent, String text, Answer.@Nullable Disk disk) {
     /** Returns the finding for a disk that needs attention. */
     public Finding finding() {
       return new Finding(
@@ -82,7 +85,8 @@ public final class DataDiskUsage {
                 host,
                 Level.ERROR,
                 0,
-                "the disks cannot be measured: " + Verdict.closed(answer).why()));
+                "the disks cannot be measured: " + Verdict.closed(answer).why(),
+                null));
   }
 
   static Usage usage(String host, Answer.Disk disk) {
@@ -97,13 +101,13 @@ public final class DataDiskUsage {
     }
     if (!disk.isWritable()) {
       return new Usage(
-          host, Level.ERROR, percent, text + "; " + disk.mountPoint() + " is read-only");
+          host, Level.ERROR, percent, text + "; " + disk.mountPoint() + " is read-only", disk);
     }
     Level level =
         percent >= FULL_PERCENT
             ? Level.ERROR
             : percent >= ALMOST_FULL_PERCENT ? Level.WARNING : Level.PASS;
-    return new Usage(host, level, percent, text);
+    return new Usage(host, level, percent, text, disk);
   }
 
   /** Rounds up, as df does. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes when the cluster has an active controller. With ZooKeeper, it must be one of the
@@ -12,6 +13,20 @@ public record OneController(Brokers brokers) implements MetadataGate {
   @Override
   public String name() {
     return "one controller";
+  }
+
+  /** Returns the host of the broker that is the controller; null if none is known to be. */
+  public @Nullable String controllingBroker(NodeQueries nodeQueries) {
+    try {
+      Integer id = brokers.registry(nodeQueries).controller();
+      return brokers.all().stream()
+          .filter(broker -> id != null && broker.id() == id)
+          .map(Broker::name)
+          .findFirst()
+          .orElse(null);
+    } catch (UnreadableException e) {
+      return null; // The gate reports why.
+    }
   }
 
   @Override

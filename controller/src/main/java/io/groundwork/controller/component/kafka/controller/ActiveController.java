@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.process.StorageFormat;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes when one controller is active, the voters are exactly the controllers of the inventory,
@@ -25,6 +26,16 @@ public record ActiveController(Controllers controllers) implements ControllerGat
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     return ControllerGate.evaluate(controllers, nodeQueries, this::evaluate);
+  }
+
+  /** Returns the host of the active controller's own process; null if none is known. */
+  public @Nullable String activeHost(NodeQueries nodeQueries) {
+    Answer answer = nodeQueries.ask(controllers.queryHost(), controllers.quorum(MILLIS));
+    return controllers.separate().stream()
+        .filter(each -> answer instanceof Answer.Quorum quorum && quorum.leader() == each.id())
+        .map(Controller::name)
+        .findFirst()
+        .orElse(null);
   }
 
   private Verdict evaluate(Answer.Quorum quorum) {

@@ -1,0 +1,216 @@
+package io.groundwork.controller.command.status;
+
+import io.groundwork.controller.command.status.StoppableHosts.StopVerdict;
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.apply.PendingStages;
+import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.history.RunLogs;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads the state of the running clusters, in two parts. Which members run follows from the facts
+ * at once. The rest is asked of the clusters, and may wait for a member that has just failed.
+ */
+public final class StatusReader {
+  /** What planning reads from a JDK's archive. */
+  private static final Map<String, String> RELEASE = Map.of("JAVA_VERSION", "17");
+
+  private final RunContext context;
+  private final PlanContext planContext;
+  private final List<Phase> phases;
+  private final List<Gate> gates;
+  private final ServiceStates services;
+
+  /**
+   * What the clusters have answered.
+   *
+   * @param stops for the members that were checked
+   * @param components those that could be asked
+   */
+  public record ClusterAnswers(
+      List<StatusLine> lines,
+      List<StopVerdict> stops,
+      List<DataDiskUsage.Usage> disks,
+      List<String> components) {}
+
+  public StatusReader(RunContext context, PlanContext planContext) {
+    this.context = context;
+    this.planContext = planContext;
+    this.phases =
+        planContext.facts().isEmpty() ? List.of() : PhaseList.of(context, planContext).phases();
+    this.gates =
+        phases.stream()
+            .flatMap(phase -> phase.gates().stream())
+            .filter(gate -> !gate.writes() && !gate.isPrecondition() && gate.host() == null)
+            .distinct()
+            .toList();
+    this.services = new ServiceStates(context, planContext, gates);
+  }
+
+  public ServiceStates services() {
+    return services;
+  }
+
+  /**
+   * Describes the hosts and services that are away, and counts the others.
+   *
+   * @param runLogs the past runs on this machine
+   */
+  public List<StatusLine> memberLines(RunLogs runLogs) {
+    String cluster = planContext.inventory().cluster();
+    List<StatusLine> lines =
+        new ArrayList<>(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
+    lines.addAll(services.lines());
+    return lines;
+  }
+
+  /**
+   * Checks each read-only gate once, and asks which members may stop, what the services report, and
+   * how full the data disks are.
+   */
+  public ClusterAnswers ask() {
+    if (planContext.facts().isEmpty()) {
+      return new ClusterAnswers(List.of(), List.of(), List.of(), List.of());
+    }
+    HostExecutor executor = context.executor();
+    LostMajorities lost =
+        new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
+    List<Phase> askable = phases.stream().filter(phase -> lost.spares(phase.component())).toList();
+    // Questions to a cluster that is down would only wait for their time limits.
+    List<Gate> answerable =
+        gates.stream()
+            .filter(gate -> !services.isDown(gate.component()) && lost.spares(gate.component()))
+            .toList();
+    StoppableHosts stoppable = new StoppableHosts(context, planContext, services);
+    var verdicts = executor.start(() -> check(context, answerable));
+    var stopLines = executor.start(() -> stoppable.lines(lost::spares));
+    var unprotected = executor.start(() -> unprotected(context, askable, services));
+    var reports =
+        executor.start(() -> ServiceReports.lines(context, planContext, services, lost::spares));
+    var disks = executor.start(() -> DataDiskUsage.measure(context, planContext));
+    List<StatusLine> lines = new ArrayList<>(lost.lines());
+    new PendingStages(context, planContext)
+        .outlooks()
+        .forEach(
+            (component, text) ->
+                lines.add(new StatusLine(component, null, "metadata", Level.PASS, text)));
+    lines.addAll(HostExecutor.join(reports));
+    lines.addAll(HostExecutor.join(verdicts));
+    lines.addAll(HostExecutor.join(stopLines));
+    lines.addAll(HostExecutor.join(unprotected));
+    lines.addAll(diskLines(HostExecutor.join(disks)));
+    lines.addAll(expiries(context, planContext));
+    return new ClusterAnswers(
+        lines,
+        stoppable.verdicts(),
+        HostExecutor.join(disks),
+        answerable.stream().map(Gate::component).distinct().toList());
+  }
+
+  /** Describes what will stop working at a known time. */
+  private static List<StatusLine> expiries(RunContext context, PlanContext planContext) {
+    List<StatusLine> lines = new ArrayList<>();
+    for (Component component : context.runInputs().components().values()) {
+      Findings findings = new Findings();
+      component.checkExpiry(planContext, findings);
+      for (Finding found : findings.all()) {
+        String text = found.seen() + ". " + found.action();
+        lines.add(
+            new StatusLine(
+                component.schema().name(), found.host(), found.check(), found.level(), text));
+      }
+    }
+    return lines;
+  }
+
+  /**
+   * Returns the context with a description of each archive instead of the archive itself. Gates do
+   * not depend on it, and the files may be on another machine.
+   */
+  public static PlanContext withoutArchives(RunInputs runInputs, PlanContext reached) {
+    Map<String, ArchiveFile> archives = new HashMap<>();
+    for (ArchiveSpec spec : ArchiveSpec.all(reached.inventory(), runInputs.components().values())) {
+      archives.put(
+          spec.location(), new ArchiveFile(spec.location(), "sha256", "", 0, 0, "", RELEASE));
+    }
+    return new PlanContext(reached.inventory(), reached.facts(), archives, reached.unreachable());
+  }
+
+  /** Describes what is interrupted whenever one of the members restarts or fails. */
+  private static List<StatusLine> unprotected(
+      RunContext context, List<Phase> phases, ServiceStates services) {
+    return phases.stream()
+        .filter(phase -> phase.rollingRestartPolicy() != null)
+        .flatMap(phase -> unprotected(context, phase, services).stream())
+        .distinct()
+        .toList();
+  }
+
+  private static List<StatusLine> unprotected(
+      RunContext context, Phase phase, ServiceStates services) {
+    List<String> serving =
+        phase.resourcesByHost().keySet().stream()
+            .filter(host -> services.isServing(phase.component(), host))
+            .toList();
+    return phase.rollingRestartPolicy() == null || serving.isEmpty()
+        ? List.of()
+        : phase.rollingRestartPolicy().availabilityRisks(serving, context.sessionPool()).stream()
+            .map(
+                risk ->
+                    new StatusLine(phase.component(), null, "no spare", Level.WARNING, risk.seen()))
+            .toList();
+  }
+
+  private static List<StatusLine> check(RunContext context, List<Gate> gates) {
+    List<CompletableFuture<StatusLine>> lines = new ArrayList<>();
+    for (Gate gate : gates) {
+      lines.add(context.executor().start(() -> check(context, gate)));
+    }
+    return HostExecutor.awaitAll(lines);
+  }
+
+  private static StatusLine check(RunContext context, Gate gate) {
+    Verdict verdict = gate.check(context.sessionPool());
+    return verdict instanceof Verdict.Pass pass
+        ? new StatusLine(gate.component(), null, gate.name(), Level.PASS, pass.proof())
+        : new StatusLine(gate.component(), null, gate.name(), Level.ERROR, verdict.why());
+  }
+
+  /** Names the data disks that need attention; if there are none, the fullest one. */
+  private static List<StatusLine> diskLines(List<DataDiskUsage.Usage> all) {
+    List<StatusLine> lines =
+        all.stream()
+            .filter(disk -> disk.level() != Level.PASS)
+            .map(
+                disk ->
+                    new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text()))
+            .toList();
+    return lines.isEmpty()
+        ? all.stream().max(Comparator.comparingInt(DataDiskUsage.Usage::percent)).stream()
+            .map(
+                disk ->
+                    new StatusLine(
+                        "disks", null, "fullest", Level.PASS, disk.host() + ": " + disk.text()))
+            .toList()
+        : lines;
+  }
+}
