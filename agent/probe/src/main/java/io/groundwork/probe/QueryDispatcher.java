@@ -1,6 +1,7 @@
 package io.groundwork.probe;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -20,6 +21,9 @@ import io.groundwork.probe.cluster.KafkaAccountChanges;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
 import io.groundwork.probe.cluster.ProcessReports;
 import io.groundwork.probe.cluster.UserQuotas;
+import io.groundwork.probe.connect.ConnectReader;
+import io.groundwork.probe.connect.ConnectorChanges;
+import io.groundwork.probe.connect.ConnectorWatch;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
 import io.groundwork.probe.moves.PreferredLeaders;
@@ -75,6 +79,7 @@ public final class QueryDispatcher {
     addPartitions();
     addTopics();
     addSettings();
+    addConnect();
   }
 
   private void addZooKeeper() {
@@ -196,6 +201,37 @@ public final class QueryDispatcher {
     on(
         QuotaQuery.Change.class,
         (q, time) -> UserQuotas.change(q.quotas(), admin(q.brokers()), time));
+  }
+
+  private void addConnect() {
+    on(ConnectQuery.Await.class, ConnectorWatch::await);
+    on(ConnectQuery.Health.class, (q, time) -> new ConnectReader(q.worker(), time).health());
+    on(ConnectQuery.Plugins.class, (q, time) -> new ConnectReader(q.worker(), time).plugins());
+    on(
+        ConnectQuery.Connectors.class,
+        (q, time) -> new ConnectReader(q.worker(), time).connectors());
+    on(
+        ConnectQuery.Validate.class,
+        (q, time) -> new ConnectReader(q.worker(), time).validate(q.settings()));
+    on(
+        ConnectQuery.Offsets.class,
+        (q, time) -> new ConnectReader(q.worker(), time).offsets(q.name()));
+    on(
+        ConnectQuery.ReachLeader.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).reachLeader());
+    on(
+        ConnectQuery.Put.class,
+        (q, time) ->
+            new ConnectorChanges(q.worker(), time).put(q.name(), q.settings(), q.initial()));
+    on(
+        ConnectQuery.SetState.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).setState(q.name(), q.state()));
+    on(
+        ConnectQuery.Restart.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).restart(q.name()));
+    on(
+        ConnectQuery.Delete.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).delete(q.name()));
   }
 
   private <Q extends NodeQuery> void on(Class<Q> type, Handler<Q> handler) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The answer to a {@link NodeQuery}. */
 public sealed interface Answer
     permits TopicAnswer,
+        ConnectAnswer,
         Answer.Text,
         Answer.Tree,
         Answer.Partitions,

@@ -10,6 +10,7 @@ import java.util.Map;
 public sealed interface NodeQuery
     permits KafkaQuery,
         ReplicaQuery,
+        ConnectQuery,
         KubernetesQuery,
         RebootQuery,
         MigrationQuery,

@@ -77,6 +77,9 @@ public interface LiveChecks {
   /** Checks that the services still use all their data directories. */
   default void checkDirectories(NodeQueries nodeQueries, Findings findings) {}
 
+  /** Checks that the work which the services were given has not failed. Plan does not ask. */
+  default void checkWork(NodeQueries nodeQueries, Findings findings) {}
+
   /** Returns further lines for status, about how the running services are used. */
   default List<StatusLine> describeUse(NodeQueries nodeQueries) {
     return List.of();

@@ -37,6 +37,16 @@ public record UserSettings(
     @Setting(doc = "Limits of the user on each broker: {write: 20MB/s, read: 50MB/s}.")
         @Nullable QuotaSettings quota) {
 
+  /** Creates the account of a service, which logs in with a computed password. */
+  public static UserSettings ofService(
+      int renewal,
+      Map<String, List<Right>> topics,
+      List<String> groups,
+      List<String> transactions) {
+    return new UserSettings(
+        Login.PASSWORD, null, renewal, false, topics, groups, transactions, null);
+  }
+
   /** How a user proves who it is. */
   public enum Login {
     PASSWORD,

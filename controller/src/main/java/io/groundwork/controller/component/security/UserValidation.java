@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the users of the inventory. */
-final class UserValidation {
+public final class UserValidation {
   /** The name is part of certificates, login configurations and lists. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
@@ -33,7 +33,8 @@ final class UserValidation {
     return null;
   }
 
-  private static @Nullable Violation check(String name, UserSettings user) {
+  /** Returns what is wrong with an account; null if nothing. */
+  public static @Nullable Violation check(String name, UserSettings user) {
     if (!NAME.matcher(name).matches() || RESERVED.contains(name)) {
       return new Violation(
           "'" + name + "' is not a valid name of a user",

@@ -66,6 +66,7 @@ public final class LiveCheckRunner {
         : await(
             List.of(
                 start(findings -> checks.checkDirectories(context.sessionPool(), findings)),
+                start(findings -> checks.checkWork(context.sessionPool(), findings)),
                 start(findings -> checks.checkValues(context.sessionPool(), findings))));
   }
 

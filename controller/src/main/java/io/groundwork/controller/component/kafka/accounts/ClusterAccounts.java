@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.security.SecuritySettings.Others;
+import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.inventory.Host;
@@ -44,7 +45,7 @@ public final class ClusterAccounts {
   public Phase phase() {
     Map<String, String> passwords = new TreeMap<>();
     List<KafkaRight> rights = new ArrayList<>();
-    new TreeMap<>(settings.users())
+    ServiceAccounts.with(settings.users(), inventory)
         .forEach(
             (name, user) -> {
               if (user.login() == Login.PASSWORD) {

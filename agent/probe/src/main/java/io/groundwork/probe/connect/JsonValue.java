@@ -1,0 +1,97 @@
+package io.groundwork.probe.connect;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of a JSON document. The probe has only Jackson's parser, because its object mapper is
+ * several times as large.
+ *
+ * @param text of a string, number or boolean; otherwise null
+ */
+record JsonValue(@Nullable String text, Map<String, JsonValue> members, List<JsonValue> elements) {
+  /** JSON's null, or a member that is missing. */
+  static final JsonValue NONE = new JsonValue(null, Map.of(), List.of());
+
+  private static final JsonFactory FACTORY = new JsonFactory();
+
+  /** Parses a document; an empty one is {@link #NONE}. */
+  static JsonValue parse(byte[] document) throws IOException {
+    try (JsonParser json = FACTORY.createParser(document)) {
+      return json.nextToken() == null ? NONE : read(json);
+    }
+  }
+
+  private static JsonValue read(JsonParser json) throws IOException {
+    if (json.hasToken(JsonToken.START_OBJECT)) {
+      Map<String, JsonValue> members = new TreeMap<>();
+      while (json.nextToken() == JsonToken.FIELD_NAME) {
+        String name = json.currentName();
+        json.nextToken();
+        members.put(name, read(json));
+      }
+      return new JsonValue(null, members, List.of());
+    }
+    if (json.hasToken(JsonToken.START_ARRAY)) {
+      List<JsonValue> elements = new ArrayList<>();
+      while (json.nextToken() != JsonToken.END_ARRAY) {
+        elements.add(read(json));
+      }
+      return new JsonValue(null, Map.of(), elements);
+    }
+    return json.hasToken(JsonToken.VALUE_NULL)
+        ? NONE
+        : new JsonValue(json.getText(), Map.of(), List.of());
+  }
+
+  /** Writes an object whose values are texts, or such objects. */
+  static byte[] write(Map<String, ?> object) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+      write(object, json);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void write(Map<?, ?> object, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    for (Map.Entry<?, ?> member : object.entrySet()) {
+      json.writeFieldName(member.getKey().toString());
+      if (member.getValue() instanceof Map<?, ?> inner) {
+        write(inner, json);
+      } else {
+        json.writeString(member.getValue().toString());
+      }
+    }
+    json.writeEndObject();
+  }
+
+  JsonValue get(String name) {
+    return members.getOrDefault(name, NONE);
+  }
+
+  String textOr(String missing) {
+    return text == null ? missing : text;
+  }
+
+  /** Returns the members that are strings, numbers or booleans. */
+  Map<String, String> texts() {
+    Map<String, String> texts = new TreeMap<>();
+    members.forEach(
+        (name, value) -> {
+          if (value.text != null) {
+            texts.put(name, value.text);
+          }
+        });
+    return texts;
+  }
+}

@@ -1,0 +1,88 @@
+package io.groundwork.agent.query;
+
+import io.groundwork.agent.query.ConnectorState.Target;
+import java.util.Map;
+
+/**
+ * A question to a worker of Kafka Connect, or a change of its cluster. Any worker will do, because
+ * it forwards changes to the leader. Changes are answered with {@link Answer.Text} once they are
+ * stored; the connector follows a moment later.
+ */
+public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
+
+  /** Returns the worker that is asked. */
+  RestEndpoint worker();
+
+  /** Answered with {@link ConnectAnswer.Healthy}. Fails while the worker starts, or is stuck. */
+  record Health(RestEndpoint worker, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /** Answered with {@link ConnectAnswer.Plugins}. */
+  record Plugins(RestEndpoint worker, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /** Answered with {@link ConnectAnswer.Connectors}. */
+  record Connectors(RestEndpoint worker, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /**
+   * Lets a connector's class validate settings, without storing them. It may contact its database.
+   * Answered with {@link ConnectAnswer.Validation}.
+   *
+   * @param settings with the connector's name and class
+   */
+  record Validate(RestEndpoint worker, Map<String, String> settings, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /** Answered with {@link ConnectAnswer.Offsets}. Fails permanently for an unknown connector. */
+  record Offsets(RestEndpoint worker, String name, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /**
+   * Waits until a connector and its tasks have reached a state. Answered with {@link Answer.Text}.
+   * Fails permanently if one of them has failed.
+   *
+   * @param needsTask whether a running connector must have a task
+   * @param steadyMillis how long nothing must change, because a task may fail after its start
+   * @param failureMillis how long a failure must last; a former one shows until the task runs again
+   */
+  record Await(
+      RestEndpoint worker,
+      String name,
+      Target state,
+      boolean needsTask,
+      int steadyMillis,
+      int failureMillis,
+      int timeoutMillis)
+      implements ConnectQuery, NodeQuery.ReadOnly {}
+
+  /**
+   * Proves that the worker reaches the leader, with a request that only the leader can refuse.
+   * Answered with {@link Answer.Text}. The worker logs the refusal as an error.
+   */
+  record ReachLeader(RestEndpoint worker, int timeoutMillis)
+      implements ConnectQuery, NodeQuery.Trial {}
+
+  /**
+   * Creates a connector, or replaces all its settings, which restarts it and its tasks.
+   *
+   * @param initial the state of a new connector; an existing one keeps its state
+   */
+  record Put(
+      RestEndpoint worker,
+      String name,
+      Map<String, String> settings,
+      Target initial,
+      int timeoutMillis)
+      implements ConnectQuery {}
+
+  /** Resumes, pauses or stops a connector. */
+  record SetState(RestEndpoint worker, String name, Target state, int timeoutMillis)
+      implements ConnectQuery {}
+
+  /** Restarts a connector, and those of its tasks that have failed. */
+  record Restart(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
+
+  /** Deletes a connector, but not its offsets. Nothing changes if there is no such connector. */
+  record Delete(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
+}

@@ -1,0 +1,28 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Components;
+import io.groundwork.inventory.Inventory;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A component whose services log in to Kafka. Their accounts are created with those of the users,
+ * and {@link HostIdentity#password} computes their passwords.
+ */
+public interface ServiceAccounts {
+
+  /** Returns the accounts by name; empty if no host has the component. */
+  Map<String, UserSettings> accounts(Inventory inventory);
+
+  /** Returns the accounts of all components, and the given users. */
+  static Map<String, UserSettings> with(Map<String, UserSettings> users, Inventory inventory) {
+    Map<String, UserSettings> all = new TreeMap<>(users);
+    for (Component component : Components.of(inventory)) {
+      if (component instanceof ServiceAccounts services) {
+        all.putAll(services.accounts(inventory));
+      }
+    }
+    return all;
+  }
+}
