@@ -135,6 +135,23 @@ class EncryptionSwitchTest {
   }
 
   @Test
+  void clientsBehindALoadBalancerAreToldItsPort() {
+    PlanContextBuilder cluster = secure(PlanContextBuilder.kafka4(), "required");
+    cluster.set(
+        "/components/kafka/listeners",
+        "{office: {port: 9097, advertised: '{host}.example.com', advertised_port: 443}}");
+    assertThat(cluster.file(BROKER, Kafka4Install.BROKER, "node1").content())
+        .contains(",OFFICE://10.77.0.11:9097", ",OFFICE://node1.example.com:443");
+    assertThat(cluster.validate("kafka").messages()).isEmpty();
+
+    cluster.set("/components/kafka/listeners/office/advertised", "kafka.example.com");
+    assertThat(cluster.validate("kafka").messages())
+        .singleElement()
+        .asString()
+        .contains("office of node1 and office of node2 both advertise kafka.example.com:443");
+  }
+
+  @Test
   void aListenerForAnotherNetworkUsesTheAddressThere() {
     PlanContextBuilder cluster = secure(PlanContextBuilder.kafka4(), "required");
     cluster.set(

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -25,6 +26,7 @@ import io.groundwork.controller.component.zookeeper.ZooKeeperSettings;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +42,32 @@ public final class ListenerValidation {
   static void check(Inventory inventory, SettingProblems settings) {
     settings.check(host -> KeptListeners.of(host).isEmpty() ? clash(host) : null, "port");
     settings.check(host -> check(inventory, host), "listeners");
+    checkAdvertisedPorts(inventory, settings);
     KeptListenerValidation.check(inventory, settings);
+  }
+
+  /** Refuses an advertised_port that sends clients to the endpoint of another listener. */
+  private static void checkAdvertisedPorts(Inventory inventory, SettingProblems settings) {
+    Map<String, String> owners = new HashMap<>();
+    Set<String> redirected = new HashSet<>();
+    for (Host host : inventory.with(Broker.NAME)) {
+      for (NetworkListener listener : NetworkListener.of(host, Facts.NONE)) {
+        String endpoint = listener.advertisedEndpoint();
+        String own = listener.name().toLowerCase(Locale.ROOT) + " of " + host.name();
+        String other = owners.putIfAbsent(endpoint, own);
+        if (listener.advertisedPort() != listener.port() && !listener.advertised().isEmpty()) {
+          redirected.add(endpoint);
+        }
+        if (other != null && redirected.contains(endpoint)) {
+          settings.checkShared(
+              new Violation(
+                  "the listeners " + other + " and " + own + " both advertise " + endpoint,
+                  "put {host} into advertised, or give each its own advertised_port"),
+              "listeners");
+          return;
+        }
+      }
+    }
   }
 
   private static @Nullable Violation clash(Host host) {

@@ -19,6 +19,10 @@ public record ListenerSettings(
         @Nullable String advertised,
     @Setting(
             doc =
+                "Port at which clients reach the broker, as behind a load balancer. Default: port.")
+        @Nullable Integer advertisedPort,
+    @Setting(
+            doc =
                 "How clients log in: password, certificate, or none, which is not encrypted either.",
             value = "password")
         ClientLogin login) {

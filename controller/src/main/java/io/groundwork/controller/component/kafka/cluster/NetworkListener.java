@@ -8,6 +8,7 @@ import io.groundwork.inventory.value.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param name as Kafka knows it, in capital letters
  * @param address of the interface
  * @param advertised name or address under which clients reach it
+ * @param advertisedPort port at which clients reach it
  */
 public record NetworkListener(
-    String name, String address, String advertised, int port, ClientLogin login) {
+    String name,
+    String address,
+    String advertised,
+    int port,
+    int advertisedPort,
+    ClientLogin login) {
 
   /** Returns the further listeners of a host, in the order of their names. */
   public static List<NetworkListener> of(Host host, Facts facts) {
@@ -35,6 +42,7 @@ public record NetworkListener(
                       address,
                       advertised == null ? address : advertised.replace("{host}", host.name()),
                       settings.port(),
+                      Objects.requireNonNullElse(settings.advertisedPort(), settings.port()),
                       settings.login()));
             });
     return all;
@@ -52,6 +60,11 @@ public record NetworkListener(
     return of(host, facts).stream().map(NetworkListener::advertised).distinct().toList();
   }
 
+  /** Returns the name and port at which clients reach it. */
+  public String advertisedEndpoint() {
+    return IpAddresses.endpoint(advertised, advertisedPort);
+  }
+
   public boolean isEncrypted() {
     return login != ClientLogin.NONE;
   }
@@ -63,6 +76,6 @@ public record NetworkListener(
 
   /** Returns the entry for advertised.listeners. */
   public String advertisedListener() {
-    return name + "://" + IpAddresses.endpoint(advertised, port);
+    return name + "://" + advertisedEndpoint();
   }
 }
