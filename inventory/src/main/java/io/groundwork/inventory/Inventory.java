@@ -15,25 +15,36 @@ import java.util.function.Predicate;
  * @param cluster the cluster's name
  * @param hosts by name, in the order of the file; the order has no meaning
  * @param secrets all secret texts that were filled in, which must be masked in all output
+ * @param programs what reads the stored secrets in this run, also those of other inventories
  */
-public record Inventory(Path file, String cluster, Map<String, Host> hosts, List<Secret> secrets) {
+public record Inventory(
+    Path file,
+    String cluster,
+    Map<String, Host> hosts,
+    List<Secret> secrets,
+    SecretPrograms programs) {
 
   public Inventory {
     hosts = new HostMap(hosts);
+  }
+
+  /** Creates an inventory that may not run programs. */
+  public Inventory(Path file, String cluster, Map<String, Host> hosts, List<Secret> secrets) {
+    this(file, cluster, hosts, secrets, SecretPrograms.NONE);
   }
 
   /** Returns the inventory with only the matching hosts, in the same order. */
   public Inventory filter(Predicate<Host> wanted) {
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
-    return new Inventory(file, cluster, left, secrets);
+    return new Inventory(file, cluster, left, secrets, programs);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
   public Inventory with(Host host) {
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
-    return new Inventory(file, cluster, all, secrets);
+    return new Inventory(file, cluster, all, secrets, programs);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

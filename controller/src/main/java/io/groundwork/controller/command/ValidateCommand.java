@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Checks the inventory file. Connects to no host.",
       "",
-      "Reports all errors at once, each with its line and column."
+      "Reports all errors at once, each with its line and column. Runs none of the programs under secrets."
     },
     footer = {"", "Examples:", "  groundwork validate -i hosts.yaml"})
 final class ValidateCommand implements Callable<Integer> {

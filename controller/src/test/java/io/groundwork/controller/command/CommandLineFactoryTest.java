@@ -83,6 +83,27 @@ class CommandLineFactoryTest {
   }
 
   @Test
+  void aSecretsProgramRunsNeitherForValidateNorWithoutACommand() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("hosts.yaml"),
+            """
+            cluster: c
+            secrets: {sudo: [sh, -c, 'touch ran; echo sealed >&2; exit 2']}
+            sudo: {password: "${secret:sudo}"}
+            hosts: {a: {address: 10.0.0.1}}
+            """);
+    assertThat(run("validate", "-i", file.toString())).isZero();
+    assertThat(run("-i", file.toString())).isZero();
+    assertThat(output()).contains("cluster c, 1 host");
+    assertThat(directory.resolve("ran")).doesNotExist();
+
+    assertThat(run("facts", "-i", file.toString(), "--output", "json")).isEqualTo(5);
+    assertThat(output())
+        .contains("the secret sudo cannot be read: sh has ended with exit code 2: sealed");
+  }
+
+  @Test
   void anInvalidFileNameIsAnError() {
     assertThat(run("validate", "-i", "hosts\0.yaml")).isEqualTo(5);
     assertThat(output()).contains("not a valid file name");

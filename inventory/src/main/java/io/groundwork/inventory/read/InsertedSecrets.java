@@ -93,7 +93,7 @@ final class InsertedSecrets {
     return value;
   }
 
-  private static String withoutLineEnds(String text) {
+  static String withoutLineEnds(String text) {
     int end = text.length();
     while (end > 0 && (text.charAt(end - 1) == '\n' || text.charAt(end - 1) == '\r')) {
       end--;

@@ -16,15 +16,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces {@code ${env:NAME}}, {@code ${file:PATH}} and the inventory's own variables, written as
- * {@code ${NAME}}, by their values, also within a longer text and in other variables. A second
- * dollar sign escapes a reference: {@code $${NAME}} becomes {@code ${NAME}}.
+ * Replaces {@code ${env:NAME}}, {@code ${file:PATH}}, {@code ${secret:NAME}} and the inventory's
+ * own variables, written as {@code ${NAME}}, by their values, also within a longer text and in
+ * other variables. A second dollar sign escapes a reference: {@code $${NAME}} becomes {@code
+ * ${NAME}}.
  */
 final class Interpolation {
   private static final String HINT =
-      "only ${NAME}, ${env:NAME} and ${file:PATH} are supported; write $${ for a literal ${";
+      "only ${NAME}, ${env:NAME}, ${file:PATH} and ${secret:NAME} are supported;"
+          + " write $${ for a literal ${";
 
   private final InsertedSecrets secrets;
+  private final StoredSecrets stored;
   private final Map<String, YamlNode> variables;
   private final ProblemList problems;
 
@@ -38,8 +41,13 @@ final class Interpolation {
 
   private long inserted;
 
-  Interpolation(InsertedSecrets secrets, Map<String, YamlNode> variables, ProblemList problems) {
+  Interpolation(
+      InsertedSecrets secrets,
+      StoredSecrets stored,
+      Map<String, YamlNode> variables,
+      ProblemList problems) {
     this.secrets = secrets;
+    this.stored = stored;
     this.variables = variables;
     this.problems = problems;
   }
@@ -52,7 +60,7 @@ final class Interpolation {
     return map.withValues((key, value) -> fill(value));
   }
 
-  private YamlNode fill(YamlNode node) {
+  YamlNode fill(YamlNode node) {
     if (node instanceof YamlMap map) {
       return fill(map);
     }
@@ -71,6 +79,7 @@ final class Interpolation {
       return new UnreadableNode(raw.location());
     }
     filled.put(raw.text(), result);
+    problems.filled(raw.location(), result.text());
     return new YamlScalar(
         raw.location(), result.text(), result.kind(), result.isInterpolated(), raw.isPlain());
   }
@@ -116,6 +125,8 @@ final class Interpolation {
       value = secrets.variable(reference.substring(4), location);
     } else if (reference.startsWith("file:")) {
       value = secrets.file(reference.substring(5), location);
+    } else if (reference.startsWith("secret:")) {
+      value = stored.value(reference.substring(7), location);
     } else {
       reportUnknown(reference, location);
     }

@@ -7,6 +7,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.SecretPrograms;
 import io.groundwork.inventory.bind.Binder;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.UnknownKeys;
@@ -33,28 +34,55 @@ public final class InventoryLoader {
   private static final String HOSTS = "hosts";
   private static final int LONGEST_CLUSTER = 63;
 
+  private final SecretPrograms programs;
+
+  /** The keys, from the top, of the block whose stored secrets are read; empty for all. */
+  private final List<String> needed;
+
   private final ProblemList problems;
   private final ComponentSchemas componentSchemas;
   private final SettingTypes settingTypes = new SettingTypes();
   private final SettingCount settingCount = new SettingCount();
   private final Binder binder;
 
-  private InventoryLoader(List<ComponentSchema> components, ProblemList problems) {
+  private InventoryLoader(
+      List<ComponentSchema> components,
+      SecretPrograms programs,
+      List<String> needed,
+      ProblemList problems) {
+    this.programs = programs;
+    this.needed = needed;
     this.problems = problems;
     this.componentSchemas = new ComponentSchemas(components);
     this.binder = new Binder(settingTypes, problems);
   }
 
   /**
-   * Reads and validates an inventory. Invalid content is reported as problems, never thrown.
+   * Reads and validates an inventory. Invalid content is reported as problems, never thrown. No
+   * program runs: each {@code ${secret:NAME}} gets a placeholder.
    *
    * @param components all components that the file may contain
    * @param secrets source of the values for {@code ${env:…}} and {@code ${file:…}}
    * @throws IllegalArgumentException if a component's settings record is defined incorrectly
    */
   public static LoadResult load(Path file, List<ComponentSchema> components, SecretSource secrets) {
+    return load(file, components, secrets, SecretPrograms.NONE);
+  }
+
+  /**
+   * Reads and validates an inventory with its stored secrets.
+   *
+   * @param needed the keys, from the top, of the only block whose stored secrets are read, such as
+   *     that of one user of another cluster; none for the whole inventory
+   */
+  public static LoadResult load(
+      Path file,
+      List<ComponentSchema> components,
+      SecretSource secrets,
+      SecretPrograms programs,
+      String... needed) {
     ProblemList problems = new ProblemList(file);
-    InventoryLoader loader = new InventoryLoader(components, problems);
+    InventoryLoader loader = new InventoryLoader(components, programs, List.of(needed), problems);
     List<Path> files = loader.files(file);
     try {
       YamlMap top = loader.read(files, Files.isDirectory(file), secrets);
@@ -93,9 +121,9 @@ public final class InventoryLoader {
     if (tops.isEmpty()) {
       return null;
     }
-    InsertedSecrets inserted = new InsertedSecrets(secrets, directory(files.get(0)), problems);
-    Interpolation interpolation = new Interpolation(inserted, Variables.of(tops), problems);
-    return withPlainHosts(tops.stream().map(interpolation::fill).toList());
+    return withPlainHosts(
+        new References(secrets, programs, directory(files.get(0)), binder, problems)
+            .fill(tops, needed));
   }
 
   @SuppressWarnings("ReferenceEquality") // The first file is not merged with itself.
@@ -150,7 +178,7 @@ public final class InventoryLoader {
     Map<String, Host> hosts = new HostsReader(binder, reader, problems).read(top, TOP_KEYS);
     located.afterReading(hosts.keySet());
     new HostChecks(located).check(hosts.values());
-    return new Inventory(file, cluster, hosts, problems.secrets());
+    return new Inventory(file, cluster, hosts, problems.secrets(), programs);
   }
 
   private void reportUnknownKey(String key, YamlMap.Entry entry) {

@@ -17,12 +17,17 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files of an inventory into trees. The limits hold for all files together. */
 final class InventoryTree {
-  static final List<String> TOP_KEYS =
+  /** The keys that never only hold values for aliases, as {@code secrets} may. */
+  private static final List<String> RESERVED_KEYS =
       List.of("cluster", "ssh", "sudo", "components", "hosts", "groups", Variables.KEY);
+
+  static final List<String> TOP_KEYS =
+      Stream.concat(RESERVED_KEYS.stream(), Stream.of(StoredSecrets.KEY)).toList();
 
   private long characters;
   private long nodes;
@@ -77,7 +82,11 @@ final class InventoryTree {
     HostLines.check(file, text);
     ProblemList syntax = problems.ofSameFile();
     YamlDocument document = YamlReader.document(file, text, syntax);
-    YamlNode root = document == null ? null : TemplateKeys.remove(document, TOP_KEYS);
+    YamlNode root =
+        document == null
+            ? null
+            : TemplateKeys.remove(
+                document, StoredSecrets.areIn(document.root()) ? TOP_KEYS : RESERVED_KEYS);
     if (ForeignInventory.report(text, root, problems)) {
       return null;
     }

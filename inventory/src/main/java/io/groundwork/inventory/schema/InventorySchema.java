@@ -61,6 +61,11 @@ public final class InventorySchema {
         "groups", described("Settings that several hosts share, by name of the group.", groups()));
     properties.put("hosts", described("The hosts, by name, such as k1 or k[01-30].", hosts()));
     properties.put("variables", described("Texts that values refer to as ${NAME}.", variables()));
+    properties.put(
+        "secrets",
+        described(
+            "Programs with their arguments, whose output values insert as ${secret:NAME}.",
+            secrets()));
     schema.put("properties", properties);
     schema.put("patternProperties", map("^" + TemplateKeys.PREFIX, Map.of()));
     schema.put("$defs", definitions());
@@ -99,6 +104,15 @@ public final class InventorySchema {
   private static Map<String, Object> variables() {
     Map<String, Object> schema = map("type", List.of("object", "null"));
     schema.put("additionalProperties", map("type", List.of("string", "number", "boolean")));
+    return schema;
+  }
+
+  private static Map<String, Object> secrets() {
+    Map<String, Object> command = map("type", "array");
+    command.put("minItems", 1);
+    command.put("items", map("type", List.of("string", "number", "boolean")));
+    Map<String, Object> schema = map("type", List.of("object", "null"));
+    schema.put("additionalProperties", command);
     return schema;
   }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProblemList {
   private static final Pattern NAME = Pattern.compile("[\\w-]++(\\.[\\w-]++)*+");
+  private static final String PLACEHOLDER = "unread-secret-";
 
   private final Path file;
   private final List<Found> problems = new ArrayList<>();
@@ -30,6 +31,10 @@ public final class ProblemList {
   private final Set<String> reported = new HashSet<>();
   private final Map<String, Secret> secrets = new HashMap<>();
   private final Set<String> similarHosts = new HashSet<>();
+
+  /** The places of values that contain a placeholder. */
+  private final Set<SourceLocation> unread = new HashSet<>();
+
   private boolean failed;
 
   /**
@@ -46,8 +51,37 @@ public final class ProblemList {
     return new ProblemList(file);
   }
 
+  /** Returns the text that stands for a secret that is not read. */
+  public static String placeholder(String secret) {
+    return PLACEHOLDER + secret.replaceAll("[^A-Za-z0-9]", "-");
+  }
+
+  /**
+   * Notes the value that a place has after its references were filled in. If it contains a
+   * placeholder, problems that quote it are dropped, and other errors there are only warnings,
+   * because the real value may be right.
+   */
+  public void filled(SourceLocation location, String value) {
+    if (value.contains(PLACEHOLDER)) {
+      unread.add(key(location));
+    }
+  }
+
+  private boolean quotesPlaceholder(SourceLocation location, String message) {
+    return !unread.isEmpty()
+        && (message.contains(PLACEHOLDER)
+            || (unread.contains(key(location)) && message.contains(YamlNode.YamlScalar.INSERTED)));
+  }
+
   /** Adds an error. */
   public void error(SourceLocation location, String message, @Nullable String hint) {
+    if (quotesPlaceholder(location, message)) {
+      return;
+    }
+    if (unread.contains(key(location))) {
+      warning(location, message + " (checked without reading the secret)", hint);
+      return;
+    }
     failed = true;
     add(location, Severity.ERROR, message, hint);
   }
@@ -59,7 +93,9 @@ public final class ProblemList {
 
   /** Adds a warning. */
   public void warning(SourceLocation location, String message, @Nullable String hint) {
-    add(location, Severity.WARNING, message, hint);
+    if (!quotesPlaceholder(location, message)) {
+      add(location, Severity.WARNING, message, hint);
+    }
   }
 
   /**

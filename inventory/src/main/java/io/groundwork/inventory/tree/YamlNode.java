@@ -47,6 +47,9 @@ public sealed interface YamlNode {
   record YamlScalar(
       SourceLocation location, String text, Kind kind, boolean isInterpolated, boolean isPlain)
       implements YamlNode {
+    /** How messages call a value that must not be shown. */
+    static final String INSERTED = "the inserted value";
+
     private static final int SHOWN = 60;
 
     /** Creates a value that is not written in the file. */
@@ -78,7 +81,7 @@ public sealed interface YamlNode {
      */
     public String forMessage() {
       if (isInterpolated) {
-        return "the inserted value";
+        return INSERTED;
       }
       StringBuilder shown = new StringBuilder("'");
       for (int i = 0; i < text.length() && i < SHOWN; i++) {

@@ -22,6 +22,7 @@ import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
+import io.groundwork.inventory.SecretPrograms;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import java.lang.reflect.InvocationHandler;
@@ -119,7 +120,7 @@ public final class CommandExecution {
         report -> {
           Inventory inventory =
               new InventoryValidation(report, new ComponentRegistry())
-                  .load(file(), commandKind == CommandKind.VALIDATE);
+                  .load(file(), programs(), commandKind == CommandKind.VALIDATE);
           if (inventory != null) {
             work.accept(inventory, report);
           }
@@ -129,7 +130,8 @@ public final class CommandExecution {
 
   private int run(Operation operation, Report report) {
     ComponentRegistry componentRegistry = new ComponentRegistry();
-    Inventory inventory = new InventoryValidation(report, componentRegistry).load(file(), false);
+    Inventory inventory =
+        new InventoryValidation(report, componentRegistry).load(file(), programs(), false);
     if (inventory == null) {
       return report.finish(HostStates.of(0));
     }
@@ -152,6 +154,11 @@ public final class CommandExecution {
             inventory, componentRegistry, report, run, tcpTimeout(), offeredJdks);
     SignalHandler.register(cancellation);
     return report.finish(new OperationRunner(runInputs, scope, cancellation).run(operation));
+  }
+
+  /** Users validate files that they do not trust. */
+  private SecretPrograms programs() {
+    return commandKind == CommandKind.VALIDATE ? SecretPrograms.NONE : options.secretPrograms;
   }
 
   /** Users wait for a status, and a machine that is away must not delay the others. */
@@ -271,12 +278,13 @@ public final class CommandExecution {
      *
      * @param checkFiles whether to warn of missing files; an installation reports them itself
      */
-    @Nullable Inventory load(Path file, boolean checkFiles) {
+    @Nullable Inventory load(Path file, SecretPrograms programs, boolean checkFiles) {
       LoadResult result =
           InventoryLoader.load(
               file,
               componentRegistry.schemas(),
-              io.groundwork.inventory.read.SecretSource.ofThisMachine());
+              io.groundwork.inventory.read.SecretSource.ofThisMachine(),
+              programs);
       Inventory draft = result.draft();
       if (draft != null) {
         report.mask(InventorySecrets.mask(draft));

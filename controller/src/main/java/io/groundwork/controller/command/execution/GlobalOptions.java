@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.execution;
 
+import io.groundwork.inventory.SecretPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,6 +122,9 @@ public final class GlobalOptions {
       versionHelp = true,
       description = "Show the version.")
   boolean version;
+
+  /** Kept here, so that a command that reads the inventory repeatedly runs each program once. */
+  final SecretPrograms secretPrograms = SecretPrograms.allowed();
 
   /** Returns the inventory as typed, or hosts.yaml if the current directory has one, or null. */
   public @Nullable String inventory() {
