@@ -7,6 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Describes one setting, a component of a settings record. Its YAML key is the name in snake_case.
+ * A key that is a keyword of Java gets an underscore at the end of the name.
  *
  * <p>A record component can be: String, int, long, boolean (boxed if nullable), an enum (in YAML
  * lower-case, with words joined by - or _), another record, a List or Map of these with text keys,

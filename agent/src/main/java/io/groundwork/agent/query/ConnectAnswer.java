@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,33 @@ public sealed interface ConnectAnswer extends Answer {
    * @param errors empty if it accepts them
    * @param passwords the given settings that the class declares as passwords
    */
-  record Validation(List<SettingError> errors, List<String> passwords) implements ConnectAnswer {}
+  record Validation(List<SettingError> errors, List<String> passwords) implements ConnectAnswer {
+
+    /**
+     * Returns why the settings must not be stored, each with the setting that it concerns.
+     *
+     * @param stored the settings as Connect would store them
+     */
+    public List<String> objections(Map<String, String> stored) {
+      List<String> objections = new ArrayList<>();
+      for (SettingError error : errors) {
+        objections.add(
+            error.setting() == null
+                ? error.message()
+                : "the setting " + error.setting() + " is refused: " + error.message());
+      }
+      for (String name : passwords) {
+        String value = stored.getOrDefault(name, "");
+        if (!value.isEmpty() && !value.contains("${")) {
+          objections.add(
+              "the setting "
+                  + name
+                  + " is a password, which Connect would store and show; write it as \"${env:NAME}\"");
+        }
+      }
+      return objections;
+    }
+  }
 
   /**
    * An error that validation has found.

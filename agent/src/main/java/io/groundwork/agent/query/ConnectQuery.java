@@ -54,7 +54,23 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
       int steadyMillis,
       int failureMillis,
       int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery, NodeQuery.ReadOnly {
+
+    /**
+     * Returns the query for a connector that has just been changed.
+     *
+     * @param showsFormerFailure whether it had failed, and the change does not reset that state
+     */
+    public static Await after(
+        RestEndpoint worker,
+        String name,
+        Target state,
+        boolean needsTask,
+        boolean showsFormerFailure) {
+      return new Await(
+          worker, name, state, needsTask, 4000, showsFormerFailure ? 30_000 : 0, 120_000);
+    }
+  }
 
   /**
    * Proves that the worker reaches the leader, with a request that only the leader can refuse.

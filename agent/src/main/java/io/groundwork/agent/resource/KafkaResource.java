@@ -8,6 +8,7 @@ public sealed interface KafkaResource extends Resource
         KafkaAccounts,
         KafkaCertificate,
         KafkaClusterSettings,
+        KafkaConnector,
         KafkaQuotas,
         KafkaTopics {
   /** The text that a plan shows for a value that the brokers did not report. */

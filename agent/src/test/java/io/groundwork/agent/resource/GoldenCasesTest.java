@@ -3,6 +3,7 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.QuotaQuery.Quota;
+import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
@@ -140,6 +141,12 @@ public class GoldenCasesTest {
       }
       if (of.contains("Acceptance")) {
         return items.stream().map(GoldenCasesTest::acceptance).toList();
+      }
+      if (of.contains("RestEndpoint")) {
+        return items.stream()
+            .map(each -> each.split(":", 2))
+            .map(parts -> new RestEndpoint(parts[0], Integer.parseInt(parts[1]), null))
+            .toList();
       }
       if (of.contains("Quota")) {
         return items.stream().map(GoldenCasesTest::quota).toList();

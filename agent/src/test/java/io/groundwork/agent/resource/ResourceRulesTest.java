@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
@@ -167,6 +168,14 @@ class ResourceRulesTest {
             "10.77.0.11:9092",
             KafkaTopics.Route.OWN_BROKER,
             List.of(new Acceptance("orders", "retention.ms", "1000", 1))),
+        new KafkaConnector(
+            "kafka.service",
+            List.of(FakeConnect.PORT),
+            "shop",
+            KafkaConnector.Part.ALL,
+            Map.of("name", "shop"),
+            ConnectorState.Target.RUNNING,
+            true),
         new KafkaQuotas(
             "kafka.service",
             "10.77.0.11:9092",

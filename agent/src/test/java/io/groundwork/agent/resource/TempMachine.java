@@ -9,6 +9,7 @@ import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
@@ -94,6 +95,7 @@ public final class TempMachine implements CommandRunner {
     return root.resolve(path.substring(1));
   }
 
+  final FakeConnect connect = new FakeConnect();
   final Map<String, String> clusterSettings = new TreeMap<>();
 
   /** How many of the next reads of the cluster's settings time out. */
@@ -130,6 +132,9 @@ public final class TempMachine implements CommandRunner {
   private Answer change(NodeQuery query) {
     if (query instanceof FormerProcesses.Query) {
       return former.processes();
+    }
+    if (query instanceof ConnectQuery connectQuery) {
+      return connect.answer(connectQuery);
     }
     if (query instanceof TopicQuery || query instanceof QuotaQuery) {
       return topics.answer(query);

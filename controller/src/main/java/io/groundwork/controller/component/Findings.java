@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 public final class Findings {
   private final List<Finding> all = new ArrayList<>();
   private final List<String> losses = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final BiPredicate<String, String> fixedByInstall;
 
   /** Creates findings of which install fixes none. */
@@ -38,6 +39,15 @@ public final class Findings {
    */
   public void addLoss(String sentence) {
     losses.add(sentence);
+  }
+
+  /** Adds a result of {@link LiveChecks#checkChanges} that is shown although it needs no action. */
+  public void addNote(String text) {
+    notes.add(text);
+  }
+
+  public List<String> notes() {
+    return List.copyOf(notes);
   }
 
   public List<String> losses() {

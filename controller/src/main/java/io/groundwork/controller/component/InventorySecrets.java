@@ -33,6 +33,11 @@ public final class InventorySecrets {
 
   private InventorySecrets() {}
 
+  /** Settings in a map of a component, which know the secrets that are written in them. */
+  public interface Holder {
+    List<String> secrets();
+  }
+
   /**
    * Returns the secrets that the text contains, in the form found there. Such a text must not be
    * shown unmasked.
@@ -77,6 +82,11 @@ public final class InventorySecrets {
           && value(settings, component) instanceof Map<?, ?> map
           && seen.add(map)) {
         map.forEach((name, value) -> collect(String.valueOf(name), String.valueOf(value), into));
+        for (Object value : map.values()) {
+          if (value instanceof Holder holder) {
+            holder.secrets().forEach(secret -> into.add(new Secret(secret)));
+          }
+        }
       }
     }
   }

@@ -58,7 +58,10 @@ public final class SettingTypes {
     boolean primitive = component.getType().isPrimitive();
     SettingField settingField =
         SettingField.of(
-            snake(component.getName()), typeOf(component.getGenericType()), primitive, setting);
+            snake(component.getName().replaceFirst("_$", "")),
+            typeOf(component.getGenericType()),
+            primitive,
+            setting);
     if (primitive && !settingField.required() && settingField.defaultValue().isEmpty()) {
       throw new IllegalArgumentException(
           owner.getName() + "." + component.getName() + " is neither required nor has a default");

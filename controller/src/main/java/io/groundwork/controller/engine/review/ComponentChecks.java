@@ -96,7 +96,11 @@ public record ComponentChecks(RunContext context) {
       Map<Resource, Drift> drifted = plan.drifted(component.schema().name());
       if (!drifted.isEmpty()) {
         LiveChecks own = component.liveChecks(plan.planContext());
-        checks.add(found -> own.checkChanges(drifted, context.sessionPool(), found));
+        checks.add(
+            found -> {
+              own.checkChanges(drifted, context.sessionPool(), found);
+              found.notes().forEach(text -> context.note(null, component.schema().name(), text));
+            });
       }
     }
     List<Findings> all = run(checks);

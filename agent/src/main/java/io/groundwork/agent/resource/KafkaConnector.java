@@ -1,0 +1,220 @@
+package io.groundwork.agent.resource;
+
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.UnitState;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.ConnectorState.Target;
+import io.groundwork.agent.query.RestEndpoint;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.secret.PluginSecrets;
+import io.groundwork.agent.secret.SecretWords;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connector of Kafka Connect, with all its settings and its state. A change is complete when the
+ * connector and its tasks have followed it. A failure is no drift, so it restarts nothing.
+ *
+ * @param unit the unit of the worker on this node; while it does not run, nothing can be asked
+ * @param ports where that worker answers: first with its wanted files, then as it was started
+ * @param settings with references to files in place of secrets
+ * @param needsTask whether a running connector must have a task
+ */
+public record KafkaConnector(
+    String unit,
+    List<RestEndpoint> ports,
+    String name,
+    Part part,
+    Map<String, String> settings,
+    Target state,
+    boolean needsTask)
+    implements KafkaResource {
+  /** The aspect of the drift that is no setting. */
+  public static final String STATE = "connector state";
+
+  private static final String NOT_SET = "(not set)";
+  private static final int READ_MILLIS = 15_000;
+  private static final int CHANGE_MILLIS = 120_000;
+
+  /** Which differences the resource covers. */
+  public enum Part {
+    /**
+     * Only these settings of a connector that exists. It must have them before its workers restart
+     * with another protocol.
+     */
+    LOGIN,
+    ALL
+  }
+
+  /**
+   * What a worker has answered.
+   *
+   * @param connector null if the cluster has none of this name
+   */
+  private record Seen(RestEndpoint port, @Nullable ConnectorState connector) {}
+
+  @Override
+  public String id() {
+    return (part == Part.ALL ? "connector " : "login of connector ") + name;
+  }
+
+  @Override
+  public Drift observe(NodeView node) throws IOException {
+    UnitState worker = node.unit(unit);
+    if (worker.mainPid() == 0) {
+      return worker.load().equals("loaded") ? unknown("unknown until the worker runs") : missing();
+    }
+    ConnectorState present;
+    try {
+      present = read(node).connector();
+    } catch (IOException e) {
+      return unknown("unknown: " + e.getMessage());
+    }
+    if (present == null) {
+      return missing();
+    }
+    Drift.Collector drift = new Drift.Collector();
+    if (needsState(present)) {
+      drift.add(new Difference(STATE, present.connector().state().word(), state.state().word()));
+    }
+    Map<String, String> wanted = wanted(present);
+    TreeSet<String> keys = new TreeSet<>(wanted.keySet());
+    keys.addAll(present.settings().keySet());
+    for (String key : keys) {
+      String seen = present.settings().get(key);
+      String value = wanted.get(key);
+      if (seen == null || !seen.equals(value)) {
+        drift.add(new Difference(key, shownFormer(key, seen, value), shown(value)));
+      }
+    }
+    return drift.drift();
+  }
+
+  private Drift unknown(String why) {
+    return part == Part.ALL ? Drift.of(STATE, why, state.state().word()) : Drift.NONE;
+  }
+
+  private Drift missing() {
+    if (part != Part.ALL) {
+      return Drift.NONE;
+    }
+    Drift.Collector drift = new Drift.Collector().compare(STATE, "missing", state.state().word());
+    new TreeMap<>(settings).forEach((key, value) -> drift.compare(key, "", shown(value)));
+    return drift.drift();
+  }
+
+  private static String shown(@Nullable String value) {
+    return value == null ? NOT_SET : value.isEmpty() ? "(empty)" : value;
+  }
+
+  /** A connector that others have created may have its passwords in its settings. */
+  private static String shownFormer(String key, @Nullable String seen, @Nullable String wanted) {
+    boolean isSecret =
+        seen != null
+            && !PluginSecrets.isHarmless(seen)
+            && (!PluginSecrets.in(key, seen).isEmpty()
+                || (wanted != null && wanted.startsWith("${")));
+    return isSecret ? SecretWords.MASK : shown(seen);
+  }
+
+  private Map<String, String> wanted(@Nullable ConnectorState present) {
+    Map<String, String> wanted = new TreeMap<>();
+    if (part == Part.LOGIN && present != null) {
+      wanted.putAll(present.settings());
+    }
+    wanted.putAll(settings);
+    return wanted;
+  }
+
+  /** Connect does not say what a connector is told to do while it has failed or is moving. */
+  private boolean needsState(ConnectorState present) {
+    State seen = present.connector().state();
+    return part == Part.ALL
+        && (state == Target.RUNNING
+            ? seen == State.PAUSED || seen == State.STOPPED
+            : seen != state.state());
+  }
+
+  private Seen read(NodeView node) throws IOException {
+    List<String> reasons = new ArrayList<>();
+    for (RestEndpoint port : ports) {
+      Answer answer = node.ask(new ConnectQuery.Connectors(port, READ_MILLIS));
+      if (answer instanceof ConnectAnswer.Connectors all) {
+        return new Seen(port, all.byName().get(name));
+      }
+      reasons.add(reason(answer));
+    }
+    throw new IOException(String.join("; ", reasons));
+  }
+
+  private static String reason(Answer answer) {
+    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
+  }
+
+  /** Stops a connector before it gets new settings, and resumes it only afterwards. */
+  @Override
+  public void apply(Node node, Drift drift) throws IOException {
+    Seen seen = read(node);
+    RestEndpoint port = seen.port();
+    ConnectorState present = seen.connector();
+    Map<String, String> wanted = wanted(present);
+    boolean changesSettings = present == null || !present.settings().equals(wanted);
+    List<ConnectQuery> changes = new ArrayList<>();
+    if (changesSettings) {
+      validate(node, port, wanted);
+      changes.add(new ConnectQuery.Put(port, name, wanted, state, CHANGE_MILLIS));
+    }
+    if (present != null && part == Part.ALL && present.connector().state() != state.state()) {
+      changes.add(
+          state == Target.RUNNING ? changes.size() : 0,
+          new ConnectQuery.SetState(port, name, state, CHANGE_MILLIS));
+      if (!changesSettings && state == Target.PAUSED && present.hasFailure()) {
+        // What has failed is paused only by its next start.
+        changes.add(new ConnectQuery.Restart(port, name, CHANGE_MILLIS));
+      }
+    }
+    for (ConnectQuery change : changes) {
+      String unused = node.change(change);
+    }
+    awaitResult(node, port, present);
+  }
+
+  private void validate(NodeView node, RestEndpoint port, Map<String, String> wanted)
+      throws IOException {
+    Answer answer = node.ask(new ConnectQuery.Validate(port, wanted, CHANGE_MILLIS));
+    if (!(answer instanceof ConnectAnswer.Validation verdict)) {
+      throw new IOException("its settings cannot be validated: " + reason(answer));
+    }
+    List<String> objections = verdict.objections(wanted);
+    if (!objections.isEmpty()) {
+      throw new IOException(String.join("; ", objections));
+    }
+  }
+
+  private void awaitResult(NodeView node, RestEndpoint port, @Nullable ConnectorState before)
+      throws IOException {
+    boolean hadFailed = before != null && before.hasFailure();
+    boolean wasRunning = before != null && before.hasReached(Target.RUNNING, false);
+    if (part == Part.LOGIN && !wasRunning) {
+      BrokerAgreement.await(this, node);
+      return;
+    }
+    Target result = part == Part.LOGIN ? Target.RUNNING : state;
+    Answer answer = node.ask(ConnectQuery.Await.after(port, name, result, needsTask, hadFailed));
+    if (!(answer instanceof Answer.Text)) {
+      throw new IOException(
+          "the change is stored, but the connector has not followed: " + reason(answer));
+    }
+  }
+}
