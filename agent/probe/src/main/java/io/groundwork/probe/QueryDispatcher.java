@@ -3,6 +3,7 @@ package io.groundwork.probe;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery;
@@ -13,7 +14,9 @@ import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaAdmins;
 import io.groundwork.probe.client.KafkaClientProperties;
+import io.groundwork.probe.client.PartitionSnapshot;
 import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.client.SharedReadings;
 import io.groundwork.probe.cluster.ClusterContents;
 import io.groundwork.probe.cluster.ClusterSettings;
 import io.groundwork.probe.cluster.ConsumerLagReader;
@@ -65,6 +68,8 @@ import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 public final class QueryDispatcher {
   private final ZkSessions sessions = new ZkSessions();
   private final KafkaAdmins admins = new KafkaAdmins();
+  private final SharedReadings<Map.Entry<MetadataSource, Boolean>, PartitionSnapshot> snapshots =
+      new SharedReadings<>();
 
   private final Map<Class<?>, Handler<NodeQuery>> handlers = new HashMap<>();
 
@@ -75,6 +80,7 @@ public final class QueryDispatcher {
 
   public QueryDispatcher() {
     addZooKeeper();
+    addContents();
     addMembers();
     addPartitions();
     addTopics();
@@ -107,7 +113,19 @@ public final class QueryDispatcher {
         MigrationQuery.ReturnController.class,
         (q, time) ->
             MigrationZnodes.in(q.connect(), q.chroot(), time, MigrationZnodes::returnController));
-    on(MigrationQuery.Contents.class, this::contents);
+  }
+
+  private void addContents() {
+    on(
+        MigrationQuery.Contents.class,
+        (q, time) -> contents(q.brokers(), time, ClusterContents::read));
+    on(
+        MigrationQuery.ListNames.class,
+        (q, time) -> contents(q.brokers(), time, ClusterContents::names));
+    on(
+        MigrationQuery.Topics.class,
+        (q, time) -> contents(q.brokers(), time, of -> of.topics(q.names())));
+    on(MigrationQuery.Offsets.class, (q, time) -> contents(q.brokers(), time, of -> of.offsets(q)));
   }
 
   private void addMembers() {
@@ -125,12 +143,7 @@ public final class QueryDispatcher {
   }
 
   private void addPartitions() {
-    on(
-        KafkaQuery.Partitions.class,
-        (q, time) ->
-            q.source().isZooKeeper()
-                ? PartitionReader.countByHealth(sessions, q, time)
-                : reader(q.source().brokers(), time).countByHealth(q));
+    on(KafkaQuery.Partitions.class, this::countByHealth);
     on(
         KafkaQuery.Assignments.class,
         (q, time) ->
@@ -261,6 +274,8 @@ public final class QueryDispatcher {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Answer.Failure("interrupted", false);
+    } catch (OutOfMemoryError e) {
+      return new Answer.Failure("the cluster is too large for the memory of the probe", false);
     } catch (RuntimeException | LinkageError e) {
       return new Answer.Failure("the probe failed: " + ClientErrors.describe(e), false);
     }
@@ -288,10 +303,25 @@ public final class QueryDispatcher {
     }
   }
 
-  private Answer contents(MigrationQuery.Contents query, QueryDeadline deadline)
+  /** status asks a dozen times at once, each time with other brokers counted separately. */
+  private Answer countByHealth(KafkaQuery.Partitions query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    MetadataSource source = query.source();
+    return snapshots
+        .read(
+            Map.entry(source, query.minimums()),
+            deadline,
+            () ->
+                source.isZooKeeper()
+                    ? PartitionReader.snapshot(sessions, source, query.minimums(), deadline)
+                    : reader(source.brokers(), deadline).snapshot(query.minimums()))
+        .countByHealth(query);
+  }
+
+  private Answer contents(String brokers, QueryDeadline deadline, ClusterContents.Part part)
       throws UnansweredException, InterruptedException {
     try {
-      return new ClusterContents(admin(query.brokers()), deadline).read();
+      return part.read(new ClusterContents(admin(brokers), deadline));
     } catch (UnansweredException e) {
       admins.forgetAll(); // Brokers answer other requests after each stage.
       throw e;

@@ -36,6 +36,7 @@ import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -47,7 +48,6 @@ import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.admin.UpdateFeaturesResult;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -165,15 +165,20 @@ public final class FakeAdmin {
       case "createTopics" -> createTopics((Collection<?>) arguments[0]);
       case "deleteTopics" -> deleteTopics((Collection<?>) arguments[0]);
       case "describeClientQuotas" -> describeQuotas();
-      case "listOffsets" ->
-          create(
-              ListOffsetsResult.class,
-              Map.of(new TopicPartition("any", 0), change(() -> null, "list offsets")));
+      case "listOffsets" -> listOffsets(((Map<?, ?>) arguments[0]).keySet());
       case "describeFeatures" -> create(DescribeFeaturesResult.class, done(featureMetadata()));
       case "incrementalAlterConfigs" -> alter((Map<?, ?>) arguments[0]);
       case "updateFeatures" -> update((Map<?, ?>) arguments[0]);
       default -> throw new UnsupportedOperationException(method);
     };
+  }
+
+  private Object listOffsets(Collection<?> partitions) {
+    KafkaFuture<?> answer =
+        change(() -> new ListOffsetsResultInfo(0, -1, Optional.empty()), "list offsets");
+    Map<Object, KafkaFuture<?>> answers = new HashMap<>();
+    partitions.forEach(partition -> answers.put(partition, answer));
+    return create(ListOffsetsResult.class, answers);
   }
 
   private Object describeQuotas() {
@@ -335,18 +340,18 @@ public final class FakeAdmin {
     return create(UpdateFeaturesResult.class, Map.of());
   }
 
-  private static KafkaFuture<?> done(Object value) {
+  static KafkaFuture<?> done(Object value) {
     return KafkaFuture.completedFuture(value);
   }
 
-  private static KafkaFuture<?> failed(Exception error) {
+  static KafkaFuture<?> failed(Exception error) {
     KafkaFutureImpl<Object> future = new KafkaFutureImpl<>();
     future.completeExceptionally(error);
     return future;
   }
 
   /** Creates an object of Kafka's client, whose constructors are not public. */
-  private static <T> T create(Class<T> type, Object... arguments) {
+  static <T> T create(Class<T> type, Object... arguments) {
     try {
       Constructor<?> constructor =
           Stream.of(type.getDeclaredConstructors())

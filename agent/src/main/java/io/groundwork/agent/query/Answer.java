@@ -21,6 +21,7 @@ public sealed interface Answer
         Answer.Disks,
         Answer.Failure,
         Answer.Quotas,
+        MigrationAnswer,
         ConsumerGroups,
         FormerMembers,
         FormerProcesses,

@@ -186,13 +186,26 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
 
   /**
    * Reads location and size of partitions, and the reassignments in progress. Answered with {@link
-   * Answer.Layout}.
+   * Answer.Layout}. Fails permanently beyond {@link ClusterLimits#PARTITIONS}.
    *
    * @param brokers host:port by broker id
    * @param topics the topics to read; empty for all
    */
-  record Layout(Map<String, String> brokers, List<String> topics, int timeoutMillis)
-      implements KafkaQuery, NodeQuery.ReadOnly {}
+  record Layout(
+      Map<String, String> brokers, List<String> topics, Selection selection, int timeoutMillis)
+      implements KafkaQuery, NodeQuery.ReadOnly {
+
+    /** Which of the topics' partitions are listed, and count towards the limit. */
+    public enum Selection {
+      ALL,
+      /** Those without a leader, or with a replica that is not in sync. */
+      UNHEALTHY
+    }
+
+    public Layout(Map<String, String> brokers, List<String> topics, int timeoutMillis) {
+      this(brokers, topics, Selection.ALL, timeoutMillis);
+    }
+  }
 
   /**
    * Starts the reassignment of partitions, which the Kafka controller then continues by itself.

@@ -1,5 +1,7 @@
 package io.groundwork.agent.query;
 
+import java.util.List;
+
 /**
  * A query about a Kafka cluster on its way between ZooKeeper and controllers. Those to ZooKeeper
  * have a session of their own, so that none is left when ZooKeeper's clients are counted.
@@ -76,9 +78,9 @@ public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
       implements MigrationQuery {}
 
   /**
-   * Reads what must come across: topics, settings, quotas, users, rights and the offsets of groups.
-   * Answered with {@link Answer.Tree}: the value of each by a description that begins with its
-   * kind.
+   * Reads what must come across besides topics and offsets: the brokers' settings, quotas, users
+   * and rights. Answered with {@link Answer.Tree}: the value of each by a description that begins
+   * with its kind.
    *
    * @param brokers host:port of the brokers, separated by commas
    */
@@ -90,6 +92,31 @@ public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
     public static final String QUOTA = "quota ";
     public static final String USER = "user ";
     public static final String RIGHT = "right ";
-    public static final String OFFSET = "offset ";
+
+    /** The value is the shortest time in minutes for which a broker keeps unused offsets. */
+    public static final String OFFSET_RETENTION = "offsets.retention.minutes";
   }
+
+  /**
+   * Lists the topics and groups, which are then read in pages. Answered with {@link
+   * MigrationAnswer.Names}.
+   */
+  record ListNames(String brokers, int timeoutMillis)
+      implements MigrationQuery, NodeQuery.ReadOnly {}
+
+  /**
+   * Reads a page of topics with their own settings. Answered like {@link Contents}, without the
+   * topics that do not exist.
+   */
+  record Topics(String brokers, List<String> names, int timeoutMillis)
+      implements MigrationQuery, NodeQuery.ReadOnly {}
+
+  /**
+   * Asks the coordinators of groups for their offsets. Answered with {@link
+   * MigrationAnswer.OffsetPage}: as many of the first groups as fill a page, at least one.
+   *
+   * @param partitions the number of the cluster's partitions, which bounds a group's offsets
+   */
+  record Offsets(String brokers, List<String> groups, int partitions, int timeoutMillis)
+      implements MigrationQuery, NodeQuery.ReadOnly {}
 }

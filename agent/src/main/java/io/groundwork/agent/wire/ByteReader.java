@@ -4,11 +4,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads values from bytes. Never allocates more memory than the available bytes justify. */
 final class ByteReader {
   private final byte[] bytes;
+  private final List<String> sharedTexts = new ArrayList<>();
   private int at;
   private int depth;
 
@@ -74,7 +78,28 @@ final class ByteReader {
     return row;
   }
 
-  String text(int count) throws ProtocolException {
+  /** Reads a text as written by {@link ByteWriter#text}. */
+  @Nullable String text() throws ProtocolException {
+    long code = number();
+    long half = code >>> 1;
+    if (code == 0) {
+      return null;
+    } else if ((code & 1) == 0) {
+      if (half > sharedTexts.size()) {
+        throw new ProtocolException("a text refers to one that the message does not have");
+      }
+      return sharedTexts.get((int) half - 1);
+    } else if (half > remaining()) {
+      throw new ProtocolException("a length exceeds the message");
+    }
+    String text = text((int) half);
+    if (half <= SizeLimits.SHARED_TEXT) {
+      sharedTexts.add(text);
+    }
+    return text;
+  }
+
+  private String text(int count) throws ProtocolException {
     String text = new String(bytes, at, count, StandardCharsets.UTF_8);
     if (text.indexOf('\uFFFD') >= 0) {
       requireUtf8(count);

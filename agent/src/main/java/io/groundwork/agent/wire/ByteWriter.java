@@ -4,10 +4,13 @@ import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Writes values to a buffer that grows up to a limit. */
 final class ByteWriter {
   private final int limit;
+  private final Map<String, Integer> sharedTexts = new HashMap<>();
   private byte[] bytes = new byte[512];
   private int size;
 
@@ -60,8 +63,22 @@ final class ByteWriter {
     number((value << 1) ^ (value >> 63));
   }
 
+  /**
+   * Writes a new text as an odd number for its length, then the bytes. A short text that has been
+   * written before is an even number for its index among the short texts. Zero means null.
+   */
   void text(String value) throws IOException {
-    row(value.getBytes(StandardCharsets.UTF_8));
+    Integer index = value.length() > SizeLimits.SHARED_TEXT ? null : sharedTexts.get(value);
+    if (index != null) {
+      number(2L * index + 2);
+      return;
+    }
+    byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
+    if (encoded.length <= SizeLimits.SHARED_TEXT) {
+      sharedTexts.put(value, sharedTexts.size());
+    }
+    number(2L * encoded.length + 1);
+    put(encoded, 0, encoded.length);
   }
 
   /** Writes the length plus one, then the bytes. Zero means null. */

@@ -35,7 +35,8 @@ final class Codecs {
         return new ListCodec(of(arguments[0]));
       }
       if (generic.getRawType() == Map.class) {
-        return new MapCodec(of(arguments[0]), of(arguments[1]));
+        boolean isNumbers = arguments[0] == Integer.class && arguments[1] == Long.class;
+        return new MapCodec(of(arguments[0]), of(arguments[1]), isNumbers);
       }
     }
     throw new IllegalArgumentException(type + " cannot be sent");
@@ -112,8 +113,13 @@ final class Codecs {
   private static final class MapCodec implements Codec {
     private final Codec key;
     private final Codec value;
+    private final boolean isNumbers;
 
-    MapCodec(Codec key, Codec value) {
+    /**
+     * @param isNumbers whether it is read as a {@link NumberMap}
+     */
+    MapCodec(Codec key, Codec value, boolean isNumbers) {
+      this.isNumbers = isNumbers;
       this.key = key;
       this.value = value;
     }
@@ -149,7 +155,7 @@ final class Codecs {
           throw new ProtocolException("a map contains a duplicate key");
         }
       }
-      return Collections.unmodifiableMap(map);
+      return isNumbers ? NumberMap.ofBoxed(map) : Collections.unmodifiableMap(map);
     }
   }
 

@@ -20,8 +20,7 @@ final class ScalarCodecs {
 
     @Override
     public @Nullable Object read(ByteReader byteReader) throws ProtocolException {
-      int count = byteReader.count();
-      return count < 0 ? null : byteReader.text(count);
+      return byteReader.text();
     }
   }
 

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.TopicContents;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HostsFile;
@@ -190,6 +191,33 @@ class FrameTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new FrameWriter<>(out, Answer.class).sendLong(1, layout);
     assertThat(read(Answer.class, out.toByteArray())).isEqualTo(new Frame.Control<>(1, layout));
+  }
+
+  @Test
+  void aRepeatedNameIsSentOnceAndSharesItsMemory() throws IOException {
+    String name = "ü".repeat(100);
+    String longText = "ü".repeat(200);
+    Request sent = new Request.CollectFacts(List.of("", longText, name, longText, "", name, name));
+    byte[] frame = bytes(Request.class, 1, sent);
+
+    Request.CollectFacts received =
+        (Request.CollectFacts) ((Frame.Control<Request>) read(Request.class, frame)).message();
+    assertThat(received).isEqualTo(sent);
+    assertThat(received.paths().get(6)).isSameAs(received.paths().get(2));
+    assertThat(frame).hasSizeLessThan(1050);
+
+    frame[frame.length - 1] = 6; // refers to a third short text
+    assertThatThrownBy(() -> read(Request.class, frame)).isInstanceOf(ProtocolException.class);
+  }
+
+  @Test
+  void offsetsByPartitionArriveAsAnEqualMap() throws IOException {
+    Map<Integer, Long> offsets = Map.of(7, Long.MAX_VALUE, -1, 0L, 3, 5L);
+    assertRoundTrip(TopicContents.Reader.class, new TopicContents.Reader("g", true, offsets));
+    Map<Integer, Long> compact = NumberMap.copyOf(offsets);
+    assertThat(compact).isEqualTo(offsets).hasSameHashCodeAs(offsets).doesNotContainKey(4);
+    assertThat(compact.entrySet().containsAll(offsets.entrySet())).isTrue();
+    assertThat(compact.entrySet().contains(Map.entry(3, 6L))).isFalse();
   }
 
   @Test

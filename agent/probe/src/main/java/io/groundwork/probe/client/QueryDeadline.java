@@ -31,6 +31,11 @@ public final class QueryDeadline {
     return allMillis;
   }
 
+  /** Returns the deadline for one request, which may take this many milliseconds at most. */
+  public QueryDeadline atMost(int millis) {
+    return remainingMillis() <= millis ? this : new QueryDeadline(millis);
+  }
+
   /**
    * Returns an earlier deadline that reserves time for cleaning up: one fifth, but at most five
    * seconds.

@@ -1,24 +1,30 @@
 package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.Contents;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
 import io.groundwork.probe.topics.TopicMinimums;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
@@ -39,71 +45,114 @@ public final class ClusterContents {
           "log.retention.ms",
           "message.max.bytes");
 
-  /** Topics for each request, because the answer contains all settings of each topic. */
-  private static final int BATCH = 500;
+  /** The offsets that end a page. */
+  private static final int PAGE = 100_000;
 
   private final Admin admin;
   private final QueryDeadline deadline;
   private final Map<String, String> found = new TreeMap<>();
+
+  /** One of the public methods. */
+  public interface Part {
+    Answer read(ClusterContents contents) throws UnansweredException, InterruptedException;
+  }
 
   public ClusterContents(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
   }
 
+  /** Reads all that belongs neither to a topic nor to a group. */
   public Answer read() throws UnansweredException, InterruptedException {
-    List<String> topics = readTopics();
-    for (int from = 0; from < topics.size(); from += BATCH) {
-      readSettings(
-          ConfigResource.Type.TOPIC, topics.subList(from, Math.min(topics.size(), from + BATCH)));
-    }
-    readSettings(
-        ConfigResource.Type.BROKER,
-        KafkaLayouts.brokers(admin, deadline).stream().map(String::valueOf).toList());
+    readBrokers();
     readQuotas();
     readAccounts();
-    readOffsets();
     return new Answer.Tree(found);
   }
 
-  private List<String> readTopics() throws UnansweredException, InterruptedException {
-    Map<String, TopicDescription> topics = new KafkaMetadataReader(admin, deadline).topics();
-
-    topics.forEach(
-        (name, topic) -> {
-          StringBuilder text = new StringBuilder("id " + topic.topicId() + ", replicas");
-          topic
-              .partitions()
-              .forEach(
-                  each ->
-                      text.append(' ')
-                          .append(each.replicas().stream().map(node -> node.id()).toList()));
-          found.put(Contents.TOPIC + name, text.toString());
-        });
-    return List.copyOf(topics.keySet());
+  public MigrationAnswer.Names names() throws UnansweredException, InterruptedException {
+    Set<String> topics = new KafkaMetadataReader(admin, deadline).topicNames();
+    List<String> groups =
+        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline).stream()
+            .filter(group -> group.protocol().isEmpty() || group.protocol().equals("consumer"))
+            .map(GroupListing::groupId)
+            .distinct()
+            .sorted()
+            .toList();
+    return new MigrationAnswer.Names(
+        List.copyOf(topics), new AdminPages(admin, deadline).countPartitions(topics), groups);
   }
 
-  private void readSettings(ConfigResource.Type type, List<String> names)
+  public Answer.Tree topics(List<String> names) throws UnansweredException, InterruptedException {
+    AdminPages pages = new AdminPages(admin, deadline);
+    pages.topics(
+        names,
+        topic -> {
+          StringBuilder text = new StringBuilder("id " + topic.topicId() + ", replicas");
+          for (TopicPartitionInfo each : topic.partitions()) {
+            text.append(' ').append(each.replicas().stream().map(Node::id).toList());
+          }
+          found.put(Contents.TOPIC + topic.name(), text.toString());
+        });
+    pages.topicSettings(
+        names,
+        (topic, settings) ->
+            settings.entries().stream()
+                .filter(entry -> entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .forEach(entry -> addSetting(entry, "topic " + topic)));
+    return new Answer.Tree(found);
+  }
+
+  /**
+   * Ends the page early if half of the time is over, so that slow coordinators only take longer.
+   */
+  public MigrationAnswer.OffsetPage offsets(MigrationQuery.Offsets query)
       throws UnansweredException, InterruptedException {
-    boolean isBroker = type == ConfigResource.Type.BROKER;
-    List<ConfigResource> resources =
-        names.stream().map(name -> new ConfigResource(type, name)).toList();
-    AdminFutures.get(admin.describeConfigs(resources).all(), "reading the settings", deadline)
-        .forEach(
-            (resource, config) -> {
-              for (ConfigEntry entry : config.entries()) {
-                if (isBroker
-                    ? isOfBroker(entry)
-                    : entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG) {
-                  found.put(
-                      Contents.SETTING
-                          + entry.name()
-                          + (isBroker ? " of broker " : " of topic ")
-                          + resource.name(),
-                      entry.isSensitive() ? "hidden" : String.valueOf(entry.value()));
-                }
-              }
-            });
+    List<MigrationAnswer.GroupOffsets> groups = new ArrayList<>();
+    int count = 0;
+    for (GroupPage page : GroupPage.split(admin, query.groups(), query.partitions())) {
+      Map<String, Set<String>> assigned = page.assignedTopics(group -> true, deadline);
+      for (var each : page.offsets(deadline).entrySet()) {
+        MigrationAnswer.GroupOffsets group =
+            new MigrationAnswer.GroupOffsets(
+                each.getKey(),
+                assigned.containsKey(each.getKey()),
+                List.copyOf(assigned.getOrDefault(each.getKey(), Set.of())),
+                each.getValue());
+        groups.add(group);
+        count += group.count();
+      }
+      if (count >= PAGE || deadline.remainingMillis() < deadline.totalMillis() / 2) {
+        break;
+      }
+    }
+    return new MigrationAnswer.OffsetPage(groups);
+  }
+
+  private void readBrokers() throws UnansweredException, InterruptedException {
+    List<ConfigResource> brokers =
+        KafkaLayouts.brokers(admin, deadline).stream()
+            .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id.toString()))
+            .toList();
+    Map<ConfigResource, Config> settings =
+        AdminFutures.get(admin.describeConfigs(brokers).all(), "reading the settings", deadline);
+    settings.forEach(
+        (broker, all) ->
+            all.entries().stream()
+                .filter(ClusterContents::isOfBroker)
+                .forEach(entry -> addSetting(entry, "broker " + broker.name())));
+    settings.values().stream()
+        .map(all -> all.get(Contents.OFFSET_RETENTION))
+        .filter(entry -> entry != null && entry.value() != null)
+        .mapToLong(entry -> Long.parseLong(entry.value().strip()))
+        .min()
+        .ifPresent(minutes -> found.put(Contents.OFFSET_RETENTION, Long.toString(minutes)));
+  }
+
+  private void addSetting(ConfigEntry entry, String owner) {
+    found.put(
+        Contents.SETTING + entry.name() + " of " + owner,
+        entry.isSensitive() ? "hidden" : String.valueOf(entry.value()));
   }
 
   private static boolean isOfBroker(ConfigEntry entry) {
@@ -147,29 +196,5 @@ public final class ClusterContents {
           .forEach(
               right -> found.put(Contents.RIGHT + KafkaAccountChanges.describe(right), "granted"));
     }
-  }
-
-  private void readOffsets() throws UnansweredException, InterruptedException {
-    Map<String, ListConsumerGroupOffsetsSpec> groups = new TreeMap<>();
-    for (GroupListing group :
-        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline)) {
-      if (group.protocol().isEmpty() || group.protocol().equals("consumer")) {
-        groups.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
-      }
-    }
-    if (groups.isEmpty()) {
-      return;
-    }
-    AdminFutures.get(admin.listConsumerGroupOffsets(groups).all(), "reading the offsets", deadline)
-        .forEach(
-            (group, offsets) ->
-                offsets.forEach(
-                    (partition, offset) -> {
-                      if (offset != null) {
-                        found.put(
-                            Contents.OFFSET + "of group " + group + " in " + partition,
-                            Long.toString(offset.offset()));
-                      }
-                    }));
   }
 }

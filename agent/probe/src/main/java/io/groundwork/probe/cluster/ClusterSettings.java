@@ -3,17 +3,17 @@ package io.groundwork.probe.cluster;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
 import io.groundwork.probe.topics.TopicMinimums;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -170,10 +170,7 @@ public final class ClusterSettings {
   }
 
   private Map<String, Integer> minimums() throws UnansweredException, InterruptedException {
-    Collection<String> topics =
-        new TreeSet<>(
-            AdminFutures.get(
-                admin.listTopics(KafkaLayouts.EVERY).names(), "listing topics", deadline));
+    Set<String> topics = new AdminPages(admin, deadline).topicNames();
     return new TopicMinimums(admin, deadline)
         .ofTopics(topics, KafkaLayouts.brokers(admin, deadline));
   }

@@ -4,25 +4,32 @@ import io.groundwork.agent.query.ConsumerGroups;
 import io.groundwork.agent.query.ConsumerGroups.Group;
 import io.groundwork.agent.query.ConsumerGroups.Some;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the offsets that consumer groups have committed with the ends of the partitions. */
 public final class ConsumerLagReader {
@@ -32,42 +39,54 @@ public final class ConsumerLagReader {
   private static final Comparator<Group> BY_LAG =
       Comparator.comparingLong(Group::lag).reversed().thenComparing(Group::name);
 
+  /** The longest time for one request. A large cluster needs many. */
+  private static final int REQUEST_MILLIS = 8000;
+
   private final Admin admin;
   private final QueryDeadline deadline;
+  private final AdminPages pages;
+
+  /** The partitions of each topic, by their numbers. */
+  private final Map<String, Partition[]> topics = new HashMap<>();
 
   /** The groups whose figures are incomplete. */
   private final Set<String> unread = new HashSet<>();
 
-  /** The first offset of a partition, and the one after its last message. */
-  record Range(long start, long end) {}
+  /** A partition, with its first offset and the one after its last message once they are read. */
+  private static final class Partition {
+    private final boolean hasLeader;
+    private boolean isRequested;
+    private long start = -1;
+    private long end = -1;
+
+    Partition(TopicPartitionInfo info) {
+      hasLeader = info.leader() != null && !info.leader().isEmpty();
+    }
+  }
 
   public ConsumerLagReader(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
+    this.pages = new AdminPages(admin, deadline, REQUEST_MILLIS);
   }
 
   /**
    * @param names maximum number of groups named of each kind
    */
   public ConsumerGroups read(int names) throws UnansweredException, InterruptedException {
-    Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
+    Set<String> all = new TreeSet<>();
     Set<String> empty = new HashSet<>();
     for (GroupListing each :
-        AdminFutures.get(admin.listGroups().all(), "listing consumer groups", deadline)) {
+        AdminFutures.get(
+            admin.listGroups().all(), "listing consumer groups", deadline.atMost(REQUEST_MILLIS))) {
       if (PROTOCOLS.contains(each.protocol())) {
-        committed.put(each.groupId(), new HashMap<>());
+        all.add(each.groupId());
         if (each.groupState().equals(Optional.of(GroupState.EMPTY))) {
           empty.add(each.groupId());
         }
       }
     }
-    Map<TopicPartition, Range> ranges = new HashMap<>();
-    if (!committed.isEmpty()) {
-      readCommitted(committed);
-      ranges.putAll(ranges(committed));
-    }
-    List<Group> groups =
-        committed.entrySet().stream().map(g -> group(g.getKey(), g.getValue(), ranges)).toList();
+    List<Group> groups = all.isEmpty() ? List.of() : groups(all);
     return new ConsumerGroups(
         groups.size(),
         some(groups, group -> group.lag() > 0, BY_LAG, names),
@@ -86,20 +105,99 @@ public final class ConsumerLagReader {
     return new Some(all.size(), List.copyOf(all.subList(0, Math.min(names, all.size()))));
   }
 
-  /** Adds up the partitions of a group whose range is known. */
-  static Group group(
-      String name, Map<TopicPartition, Long> committed, Map<TopicPartition, Range> ranges) {
-    Map<String, Long> lag = new TreeMap<>();
-    Map<String, Long> missed = new TreeMap<>();
+  /** Adds up a page of groups at a time. Each partition is read when the first group needs it. */
+  private List<Group> groups(Set<String> names) throws UnansweredException, InterruptedException {
+    pages.topics(
+        pages.topicNames(),
+        topic ->
+            topics.put(
+                topic.name(),
+                topic.partitions().stream()
+                    .sorted(Comparator.comparingInt(TopicPartitionInfo::partition))
+                    .map(Partition::new)
+                    .toArray(Partition[]::new)));
+    int partitions = topics.values().stream().mapToInt(each -> each.length).sum();
+    List<Group> groups = new ArrayList<>();
+    for (GroupPage page : GroupPage.split(admin, names, partitions)) {
+      Map<String, Map<String, Map<Integer, Long>>> committed = committed(page);
+      readRanges(committed.values());
+      committed.forEach((name, offsets) -> groups.add(group(name, offsets)));
+    }
+    return groups;
+  }
+
+  /** A group whose coordinator does not answer must not hide the others. */
+  private Map<String, Map<String, Map<Integer, Long>>> committed(GroupPage page)
+      throws UnansweredException, InterruptedException {
+    if (deadline.isExpired()) {
+      throw new UnansweredException(
+          "reading the offsets of groups took longer than " + deadline.totalMillis() + " ms",
+          false);
+    }
+    Map<String, Map<String, Map<Integer, Long>>> committed = new TreeMap<>();
+    QueryDeadline soon = deadline.atMost(REQUEST_MILLIS);
+    for (var group : page.requestOffsets().entrySet()) {
+      try {
+        committed.put(group.getKey(), AdminFutures.get(group.getValue(), "offsets", soon));
+      } catch (UnansweredException e) {
+        committed.put(group.getKey(), Map.of());
+        unread.add(group.getKey());
+      }
+    }
+    return committed;
+  }
+
+  /**
+   * Leaves out deleted topics, and partitions without a leader, for which the client would wait.
+   */
+  private void readRanges(Collection<Map<String, Map<Integer, Long>>> groups)
+      throws UnansweredException, InterruptedException {
+    List<TopicPartition> wanted = new ArrayList<>();
+    for (Map<String, Map<Integer, Long>> offsets : groups) {
+      offsets.forEach(
+          (topic, byNumber) -> {
+            for (int number : byNumber.keySet()) {
+              Partition partition = partition(topic, number);
+              if (partition != null && partition.hasLeader && !partition.isRequested) {
+                partition.isRequested = true;
+                wanted.add(new TopicPartition(topic, number));
+              }
+            }
+          });
+    }
+    List<Class<? extends Exception>> deleted = List.of(UnknownTopicOrPartitionException.class);
+    pages.offsets(
+        wanted, each -> OffsetSpec.earliest(), deleted, (of, at) -> known(of).start = at.offset());
+    pages.offsets(
+        wanted, each -> OffsetSpec.latest(), deleted, (of, at) -> known(of).end = at.offset());
+  }
+
+  private @Nullable Partition partition(String topic, int number) {
+    Partition[] all = topics.get(topic);
+    return all == null || number >= all.length ? null : all[number];
+  }
+
+  private Partition known(TopicPartition partition) {
+    return Objects.requireNonNull(partition(partition.topic(), partition.partition()));
+  }
+
+  /** Adds up the partitions of a group whose ends are known. */
+  private Group group(String name, Map<String, Map<Integer, Long>> committed) {
+    Map<String, Long> lag = new LinkedHashMap<>();
+    Map<String, Long> missed = new LinkedHashMap<>();
     committed.forEach(
-        (partition, offset) -> {
-          Range range = ranges.get(partition);
-          if (range != null) {
-            long next = Math.max(offset, range.start());
-            lag.merge(partition.topic(), Math.max(0, range.end() - next), Long::sum);
-            missed.merge(partition.topic(), next - offset, Long::sum);
-          }
-        });
+        (topic, byNumber) ->
+            byNumber.forEach(
+                (number, offset) -> {
+                  Partition partition = partition(topic, number);
+                  if (partition != null && !partition.hasLeader) {
+                    unread.add(name);
+                  } else if (partition != null && partition.end >= 0) {
+                    long next = Math.max(offset, partition.start);
+                    lag.merge(topic, Math.max(0, partition.end - next), Long::sum);
+                    missed.merge(topic, next - offset, Long::sum);
+                  }
+                }));
     String topic =
         (sum(missed) > 0 ? missed : lag)
             .entrySet().stream()
@@ -111,68 +209,5 @@ public final class ConsumerLagReader {
 
   private static long sum(Map<String, Long> byTopic) {
     return byTopic.values().stream().mapToLong(Long::longValue).sum();
-  }
-
-  /** A group whose coordinator does not answer must not hide the others. */
-  private void readCommitted(Map<String, Map<TopicPartition, Long>> committed)
-      throws InterruptedException {
-    Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
-    committed.keySet().forEach(name -> all.put(name, new ListConsumerGroupOffsetsSpec()));
-    var asked = admin.listConsumerGroupOffsets(all);
-    QueryDeadline soon = new QueryDeadline(deadline.remainingMillis() / 2);
-    for (Map.Entry<String, Map<TopicPartition, Long>> group : committed.entrySet()) {
-      try {
-        AdminFutures.get(asked.partitionsToOffsetAndMetadata(group.getKey()), "offsets", soon)
-            .forEach(
-                (partition, offset) -> {
-                  if (offset != null) {
-                    group.getValue().put(partition, offset.offset());
-                  }
-                });
-      } catch (UnansweredException e) {
-        unread.add(group.getKey());
-      }
-    }
-  }
-
-  /**
-   * Returns the ranges of the partitions that groups read. Deleted topics are left out. So are
-   * partitions without a leader, for which the client would wait.
-   */
-  private Map<TopicPartition, Range> ranges(Map<String, Map<TopicPartition, Long>> committed)
-      throws UnansweredException, InterruptedException {
-    Set<TopicPartition> led = new HashSet<>();
-    Set<TopicPartition> offline = new HashSet<>();
-    for (TopicDescription topic : new KafkaMetadataReader(admin, deadline).topics().values()) {
-      for (TopicPartitionInfo each : topic.partitions()) {
-        boolean isOffline = each.leader() == null || each.leader().isEmpty();
-        (isOffline ? offline : led).add(new TopicPartition(topic.name(), each.partition()));
-      }
-    }
-    Set<TopicPartition> read = new HashSet<>();
-    committed.forEach(
-        (name, offsets) -> {
-          offsets.keySet().stream().filter(led::contains).forEach(read::add);
-          if (offsets.keySet().stream().anyMatch(offline::contains)) {
-            unread.add(name);
-          }
-        });
-    Map<TopicPartition, Long> starts = offsets(read, OffsetSpec.earliest());
-    Map<TopicPartition, Range> ranges = new HashMap<>();
-    offsets(read, OffsetSpec.latest())
-        .forEach((each, end) -> ranges.put(each, new Range(starts.getOrDefault(each, end), end)));
-    return ranges;
-  }
-
-  private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which)
-      throws UnansweredException, InterruptedException {
-    Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-    partitions.forEach(partition -> asked.put(partition, which));
-    Map<TopicPartition, Long> offsets = new HashMap<>();
-    if (!asked.isEmpty()) {
-      AdminFutures.get(admin.listOffsets(asked).all(), "reading the ends of partitions", deadline)
-          .forEach((partition, info) -> offsets.put(partition, info.offset()));
-    }
-    return offsets;
   }
 }

@@ -3,29 +3,23 @@ package io.groundwork.probe.cluster;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.probe.client.AdminFutures;
-import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.PartitionSnapshot;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
 import io.groundwork.probe.topics.ProbeTopic;
 import io.groundwork.probe.topics.TopicMinimums;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Reads the state of brokers and partitions from the brokers themselves, for clusters without
@@ -37,10 +31,12 @@ public final class KafkaMetadataReader {
 
   private final Admin admin;
   private final QueryDeadline deadline;
+  private final AdminPages pages;
 
   public KafkaMetadataReader(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
+    this.pages = new AdminPages(admin, deadline);
   }
 
   /** Returns the brokers that are not fenced, with their addresses, and the active controller. */
@@ -69,35 +65,35 @@ public final class KafkaMetadataReader {
     }
   }
 
-  /** Returns all partitions, counted by health. */
-  public Answer countByHealth(KafkaQuery.Partitions query)
+  /**
+   * Returns all partitions.
+   *
+   * @param withMinimums whether to read min.insync.replicas of the topics, too
+   */
+  public PartitionSnapshot snapshot(boolean withMinimums)
       throws UnansweredException, InterruptedException {
     List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
-    PartitionCounter partitionCounter = new PartitionCounter(query, registered);
-    SortedSet<Integer> holders = new TreeSet<>();
-    Map<String, TopicDescription> topics = topics();
+    Set<String> names = topicNames();
     Map<String, Integer> minimums =
-        query.minimums()
-            ? new TopicMinimums(admin, deadline).ofTopics(topics.keySet(), registered)
-            : Map.of();
+        withMinimums ? new TopicMinimums(admin, deadline).ofTopics(names, registered) : Map.of();
     Map<List<Integer>, List<Integer>> shared = new HashMap<>();
-    try {
-      for (TopicDescription topic : topics.values()) {
-        List<PartitionReplicas> partitions = new ArrayList<>();
-        for (TopicPartitionInfo each : topic.partitions()) {
-          List<Integer> replicas = ids(each.replicas(), shared);
-          holders.addAll(replicas);
-          partitions.add(
-              new PartitionReplicas(
-                  topic.name(), each.partition(), replicas, ids(each.isr(), shared)));
-        }
-        partitionCounter.add(minimums.getOrDefault(topic.name(), 0), partitions);
-      }
-    } catch (IllegalStateException e) {
-      throw new UnansweredException(ClientErrors.describe(e), true);
-    }
-    return new Answer.Partitions(
-        registered, controller(), List.copyOf(holders), partitionCounter.counts());
+    List<PartitionSnapshot.Topic> topics = new ArrayList<>();
+    pages.topics(
+        names,
+        topic -> {
+          List<PartitionReplicas> partitions = new ArrayList<>(topic.partitions().size());
+          for (TopicPartitionInfo each : topic.partitions()) {
+            partitions.add(
+                new PartitionReplicas(
+                    topic.name(),
+                    each.partition(),
+                    ids(each.replicas(), shared),
+                    ids(each.isr(), shared)));
+          }
+          topics.add(
+              new PartitionSnapshot.Topic(minimums.getOrDefault(topic.name(), 0), partitions));
+        });
+    return new PartitionSnapshot(registered, controller(), topics);
   }
 
   /**
@@ -109,16 +105,18 @@ public final class KafkaMetadataReader {
     List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
     Map<List<Integer>, List<Integer>> shared = new HashMap<>();
     List<PartitionReplicas> assigned = new ArrayList<>();
-    for (TopicDescription topic : topics().values()) {
-      for (TopicPartitionInfo each : topic.partitions()) {
-        List<Integer> replicas = ids(each.replicas(), shared);
-        if (replicas.stream().anyMatch(query.on()::contains)) {
-          assigned.add(
-              new PartitionReplicas(
-                  topic.name(), each.partition(), replicas, ids(complete(each), shared)));
-        }
-      }
-    }
+    pages.topics(
+        topicNames(),
+        topic -> {
+          for (TopicPartitionInfo each : topic.partitions()) {
+            List<Integer> replicas = ids(each.replicas(), shared);
+            if (replicas.stream().anyMatch(query.on()::contains)) {
+              assigned.add(
+                  new PartitionReplicas(
+                      topic.name(), each.partition(), replicas, ids(complete(each), shared)));
+            }
+          }
+        });
     return new Answer.AssignedPartitions(registered, assigned);
   }
 
@@ -133,27 +131,11 @@ public final class KafkaMetadataReader {
         : complete;
   }
 
-  /** Returns all topics by name, without those of probes and those that are deleted meanwhile. */
-  public Map<String, TopicDescription> topics() throws UnansweredException, InterruptedException {
-    Collection<String> names =
-        new TreeSet<>(
-            AdminFutures.get(
-                admin.listTopics(KafkaLayouts.EVERY).names(), "listing topics", deadline));
+  /** Returns the names of all topics in order, without those of probes. */
+  public Set<String> topicNames() throws UnansweredException, InterruptedException {
+    Set<String> names = pages.topicNames();
     names.removeIf(ProbeTopic::isName);
-    Map<String, KafkaFuture<TopicDescription>> described =
-        admin.describeTopics(names).topicNameValues();
-    Map<String, TopicDescription> topics = new LinkedHashMap<>();
-    for (String name : names) {
-      KafkaFuture<TopicDescription> topic = described.get(name);
-      if (topic != null) {
-        AdminFutures.await(
-            topic, "describing topic " + name, UnknownTopicOrPartitionException.class, deadline);
-        if (!topic.isCompletedExceptionally()) {
-          topics.put(name, AdminFutures.get(topic, "describing topic " + name, deadline));
-        }
-      }
-    }
-    return topics;
+    return names;
   }
 
   /** Shares equal lists, since thousands of partitions have the same brokers. */

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
@@ -47,9 +48,6 @@ public final class OwnThrottles {
 
   static final String FROM = "leader.replication.throttled.replicas";
   static final String TO = "follower.replication.throttled.replicas";
-
-  /** Topics for each request, because the answer contains all settings of each topic. */
-  private static final int BATCH = 500;
 
   private final Admin admin;
   private final QueryDeadline deadline;
@@ -199,7 +197,7 @@ public final class OwnThrottles {
   private Map<Integer, List<ConfigEntry>> rates() throws UnansweredException, InterruptedException {
     List<String> ids = KafkaLayouts.brokers(admin, deadline).stream().map(String::valueOf).toList();
     Map<Integer, List<ConfigEntry>> rates = new TreeMap<>();
-    describe(ConfigResource.Type.BROKER, ids)
+    describe(ids)
         .forEach(
             (id, config) ->
                 rates.put(
@@ -216,19 +214,20 @@ public final class OwnThrottles {
   private Map<String, TopicThrottle> topics(
       Map<Integer, List<ConfigEntry>> rates, Set<String> named)
       throws UnansweredException, InterruptedException {
+    AdminPages pages = new AdminPages(admin, deadline);
     Set<String> names = new TreeSet<>(named);
     if (rates.values().stream().anyMatch(each -> !each.isEmpty())) {
-      names.addAll(
-          AdminFutures.get(
-              admin.listTopics(KafkaLayouts.EVERY).names(), "listing topics", deadline));
+      names.addAll(pages.topicNames());
     }
-    List<String> all = List.copyOf(names);
     Map<String, TopicThrottle> topics = new TreeMap<>();
-    for (int from = 0; from < all.size(); from += BATCH) {
-      describe(ConfigResource.Type.TOPIC, all.subList(from, Math.min(all.size(), from + BATCH)))
-          .forEach((name, config) -> topics.put(name, throttle(config)));
-    }
-    topics.entrySet().removeIf(t -> !named.contains(t.getKey()) && !t.getValue().hasOwnEntries());
+    pages.topicSettings(
+        names,
+        (name, settings) -> {
+          TopicThrottle throttle = throttle(settings);
+          if (named.contains(name) || throttle.hasOwnEntries()) {
+            topics.put(name, throttle);
+          }
+        });
     return topics;
   }
 
@@ -246,17 +245,15 @@ public final class OwnThrottles {
     return ThrottledReplicas.parse(entry == null || entry.value() == null ? "" : entry.value());
   }
 
-  /** Returns the configurations by name. A topic that was deleted meanwhile is left out. */
-  private Map<String, Config> describe(ConfigResource.Type type, List<String> names)
+  /** Returns the configurations of brokers by their ids. */
+  private Map<String, Config> describe(List<String> ids)
       throws UnansweredException, InterruptedException {
-    List<ConfigResource> resources = names.stream().map(n -> new ConfigResource(type, n)).toList();
+    List<ConfigResource> resources =
+        ids.stream().map(id -> new ConfigResource(ConfigResource.Type.BROKER, id)).toList();
     Map<String, Config> configs = new HashMap<>();
     for (var each : admin.describeConfigs(resources).values().entrySet()) {
       String what = "reading the throttles of " + each.getKey().name();
-      AdminFutures.await(each.getValue(), what, UnknownTopicOrPartitionException.class, deadline);
-      if (!each.getValue().isCompletedExceptionally()) {
-        configs.put(each.getKey().name(), AdminFutures.get(each.getValue(), what, deadline));
-      }
+      configs.put(each.getKey().name(), AdminFutures.get(each.getValue(), what, deadline));
     }
     return configs;
   }

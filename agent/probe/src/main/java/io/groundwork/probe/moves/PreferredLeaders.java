@@ -3,6 +3,7 @@ package io.groundwork.probe.moves;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -38,22 +38,26 @@ public final class PreferredLeaders {
       throws UnansweredException, InterruptedException {
     Map<Integer, Integer> leading = new TreeMap<>();
     Map<Integer, List<TopicPartition>> missing = new TreeMap<>();
-    for (TopicDescription topic : new KafkaMetadataReader(admin, deadline).topics().values()) {
-      for (TopicPartitionInfo partition : topic.partitions()) {
-        int preferred = partition.replicas().get(0).id();
-        Node leader = partition.leader();
-        if (!query.brokers().contains(preferred) || leader == null) {
-          continue;
-        }
-        if (leader.id() == preferred) {
-          leading.merge(preferred, 1, Integer::sum);
-        } else if (partition.isr().stream().anyMatch(node -> node.id() == preferred)) {
-          missing
-              .computeIfAbsent(preferred, id -> new ArrayList<>())
-              .add(new TopicPartition(topic.name(), partition.partition()));
-        }
-      }
-    }
+    Set<String> names = new KafkaMetadataReader(admin, deadline).topicNames();
+    new AdminPages(admin, deadline)
+        .topics(
+            names,
+            topic -> {
+              for (TopicPartitionInfo partition : topic.partitions()) {
+                int preferred = partition.replicas().get(0).id();
+                Node leader = partition.leader();
+                if (!query.brokers().contains(preferred) || leader == null) {
+                  continue;
+                }
+                if (leader.id() == preferred) {
+                  leading.merge(preferred, 1, Integer::sum);
+                } else if (partition.isr().stream().anyMatch(node -> node.id() == preferred)) {
+                  missing
+                      .computeIfAbsent(preferred, id -> new ArrayList<>())
+                      .add(new TopicPartition(topic.name(), partition.partition()));
+                }
+              }
+            });
     int all = leading.values().stream().mapToInt(Integer::intValue).sum();
     if (missing.isEmpty()) {
       return new Answer.Text("partitions led by their preferred broker: " + all);

@@ -2,8 +2,10 @@ package io.groundwork.probe.topics;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
+import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
@@ -11,16 +13,13 @@ import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.clients.admin.ReplicaInfo;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -29,14 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the locations and sizes of partitions with Kafka's admin client. */
 public final class KafkaLayouts {
-  /** Includes internal topics, since their partitions are moved, too. */
-  public static final ListTopicsOptions EVERY = new ListTopicsOptions().listInternal(true);
-
   private final Admin admin;
   private final QueryDeadline deadline;
-  private final Map<String, Long> sizes = new HashMap<>();
 
-  private KafkaLayouts(Admin admin, QueryDeadline deadline) {
+  public KafkaLayouts(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
   }
@@ -45,35 +40,45 @@ public final class KafkaLayouts {
       throws UnansweredException, InterruptedException {
     String all = String.join(",", query.brokers().values());
     try (Admin admin = Admin.create(KafkaClientProperties.admin(all, deadline))) {
-      return new KafkaLayouts(admin, deadline).read(query.topics());
+      return new KafkaLayouts(admin, deadline).read(query);
     } catch (KafkaException e) {
       throw new UnansweredException(ClientErrors.describe(e), false);
     }
   }
 
-  private Answer read(List<String> some) throws UnansweredException, InterruptedException {
+  /** Includes internal topics, since their partitions are moved, too. */
+  public Answer.Layout read(KafkaQuery.Layout query)
+      throws UnansweredException, InterruptedException {
+    AdminPages pages = new AdminPages(admin, deadline);
     Collection<Integer> ids = brokers(admin, deadline);
-    Collection<String> topics =
-        new TreeSet<>(
-            AdminFutures.get(admin.listTopics(EVERY).names(), "listing topics", deadline));
-    if (!some.isEmpty()) {
-      topics.retainAll(some);
+    Set<String> topics = pages.topicNames();
+    if (!query.topics().isEmpty()) {
+      topics.retainAll(new HashSet<>(query.topics()));
     }
-    readSizes(ids);
+    ReplicaSizes sizes = ReplicaSizes.read(admin, ids, topics, deadline);
     Map<TopicPartition, PartitionReassignment> moving =
         AdminFutures.get(
             admin.listPartitionReassignments().reassignments(), "listing moves", deadline);
     List<PartitionLayout> layouts = new ArrayList<>();
-    Collection<TopicDescription> described =
-        AdminFutures.get(
-                admin.describeTopics(topics).allTopicNames(), "describing topics", deadline)
-            .values();
-    for (TopicDescription topic : described) {
-      for (TopicPartitionInfo each : topic.partitions()) {
-        TopicPartition partition = new TopicPartition(topic.name(), each.partition());
-        layouts.add(layout(partition, each, moving.get(partition)));
-      }
-    }
+    pages.topics(
+        topics,
+        topic -> {
+          for (TopicPartitionInfo each : topic.partitions()) {
+            TopicPartition partition = new TopicPartition(topic.name(), each.partition());
+            PartitionLayout layout = layout(partition, each, moving.get(partition), sizes);
+            if (query.selection() == KafkaQuery.Layout.Selection.ALL
+                || layout.leader() < 0
+                || !layout.inSync().containsAll(layout.replicas())) {
+              layouts.add(layout);
+            }
+          }
+          if (layouts.size() > ClusterLimits.PARTITIONS) {
+            throw new UnansweredException(
+                ClusterLimits.tooManyPartitions()
+                    + ". Move replicas with kafka-reassign-partitions.sh",
+                true);
+          }
+        });
     // A test topic moves like any other. Without a leader it cannot, and nothing is lost with it.
     layouts.removeIf(each -> each.leader() < 0 && ProbeTopic.isName(each.topic()));
     layouts.sort(
@@ -92,26 +97,16 @@ public final class KafkaLayouts {
     return ids;
   }
 
-  private void readSizes(Collection<Integer> ids) throws UnansweredException, InterruptedException {
-    var asked = admin.describeLogDirs(ids).descriptions();
-    for (var broker : asked.entrySet()) {
-      Map<String, LogDirDescription> of =
-          AdminFutures.get(
-              broker.getValue(), "reading sizes of broker " + broker.getKey(), deadline);
-      for (LogDirDescription each : of.values()) {
-        for (Map.Entry<TopicPartition, ReplicaInfo> replica : each.replicaInfos().entrySet()) {
-          String key = broker.getKey() + "/" + replica.getKey();
-          sizes.merge(key, replica.getValue().size(), Long::max);
-        }
-      }
-    }
-  }
-
-  private PartitionLayout layout(
-      TopicPartition partition, TopicPartitionInfo seen, @Nullable PartitionReassignment moving) {
+  private static PartitionLayout layout(
+      TopicPartition partition,
+      TopicPartitionInfo seen,
+      @Nullable PartitionReassignment moving,
+      ReplicaSizes sizes) {
     List<Integer> replicas = ids(seen.replicas());
-    List<Long> bytes = new ArrayList<>();
-    replicas.forEach(id -> bytes.add(sizes.getOrDefault(id + "/" + partition, 0L)));
+    List<Long> bytes =
+        replicas.stream()
+            .map(id -> sizes.of(id, partition.topic(), partition.partition()))
+            .toList();
     return new PartitionLayout(
         partition.topic(),
         partition.partition(),
@@ -124,8 +119,6 @@ public final class KafkaLayouts {
   }
 
   private static List<Integer> ids(List<Node> nodes) {
-    List<Integer> ids = new ArrayList<>();
-    nodes.forEach(node -> ids.add(node.id()));
-    return ids;
+    return nodes.stream().map(Node::id).toList();
   }
 }

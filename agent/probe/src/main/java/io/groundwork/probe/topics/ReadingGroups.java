@@ -1,26 +1,24 @@
 package io.groundwork.probe.topics;
 
+import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.TopicContents.Reader;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.TopicPartition;
 
 /** Finds the consumer groups that have offsets of topics, or members that read them. */
 final class ReadingGroups {
@@ -28,6 +26,8 @@ final class ReadingGroups {
 
   private final Admin admin;
   private final QueryDeadline deadline;
+  private final Map<String, List<Reader>> readers = new HashMap<>();
+  private int offsetCount;
 
   ReadingGroups(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
@@ -45,86 +45,54 @@ final class ReadingGroups {
         groups.put(group.groupId(), group);
       }
     }
-    Map<String, List<Reader>> readers = new HashMap<>();
     if (groups.isEmpty()) {
       return readers;
     }
-    var offsets = offsets(groups.keySet());
-    Map<String, Set<String>> assigned = assignedTopics(groups.values());
-    for (GroupListing group : groups.values()) {
-      Map<String, Map<Integer, Long>> committed =
-          byTopic(offsets.getOrDefault(group.groupId(), Map.of()));
-      Set<String> active = assigned.getOrDefault(group.groupId(), Set.of());
-      if (active.isEmpty() && hasMembers(group)) {
-        // Its members have no partitions during a rebalance, or Kafka Streams has assigned them.
-        active = committed.keySet();
-      }
-      Set<String> read = new TreeSet<>(committed.keySet());
-      read.addAll(active);
-      read.retainAll(topics);
-      for (String topic : read) {
-        readers
-            .computeIfAbsent(topic, name -> new ArrayList<>())
-            .add(
-                new Reader(
-                    group.groupId(),
-                    active.contains(topic),
-                    committed.getOrDefault(topic, Map.of())));
+    AdminPages pages = new AdminPages(admin, deadline);
+    int partitions = pages.countPartitions(pages.topicNames());
+    for (GroupPage page : GroupPage.split(admin, groups.keySet(), partitions)) {
+      var offsets = page.offsets(deadline);
+      var assigned =
+          page.assignedTopics(
+              name -> hasConsumers(Objects.requireNonNull(groups.get(name))), deadline);
+      for (var group : offsets.entrySet()) {
+        Set<String> active = assigned.getOrDefault(group.getKey(), Set.of());
+        if (active.isEmpty() && hasMembers(Objects.requireNonNull(groups.get(group.getKey())))) {
+          // Its members have no partitions during a rebalance, or Kafka Streams has assigned them.
+          active = group.getValue().keySet();
+        }
+        add(group.getKey(), group.getValue(), active, topics);
       }
     }
     return readers;
   }
 
+  private void add(
+      String group,
+      Map<String, Map<Integer, Long>> committed,
+      Set<String> active,
+      Set<String> topics)
+      throws UnansweredException {
+    Set<String> read = new HashSet<>(committed.keySet());
+    read.addAll(active);
+    read.retainAll(topics);
+    for (String topic : read) {
+      Reader reader =
+          new Reader(group, active.contains(topic), committed.getOrDefault(topic, Map.of()));
+      readers.computeIfAbsent(topic, name -> new ArrayList<>()).add(reader);
+      offsetCount += reader.committed().size();
+    }
+    if (offsetCount > ClusterLimits.OFFSETS) {
+      throw new UnansweredException(ClusterLimits.tooManyOffsets(), true);
+    }
+  }
+
+  private static boolean hasConsumers(GroupListing group) {
+    return hasMembers(group) && group.protocol().equals(CONSUMER);
+  }
+
   private static boolean hasMembers(GroupListing group) {
     GroupState state = group.groupState().orElse(GroupState.UNKNOWN);
     return state != GroupState.EMPTY && state != GroupState.DEAD;
-  }
-
-  private Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(Set<String> groups)
-      throws UnansweredException, InterruptedException {
-    Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
-    groups.forEach(group -> all.put(group, new ListConsumerGroupOffsetsSpec()));
-    return AdminFutures.get(
-        admin.listConsumerGroupOffsets(all).all(), "reading the offsets of groups", deadline);
-  }
-
-  private static Map<String, Map<Integer, Long>> byTopic(
-      Map<TopicPartition, OffsetAndMetadata> offsets) {
-    Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
-    offsets.forEach(
-        (partition, offset) -> {
-          if (offset != null) {
-            byTopic
-                .computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
-                .put(partition.partition(), offset.offset());
-          }
-        });
-    return byTopic;
-  }
-
-  /** Returns the topics that members have partitions of, by group. */
-  private Map<String, Set<String>> assignedTopics(Collection<GroupListing> groups)
-      throws UnansweredException, InterruptedException {
-    List<String> consumers =
-        groups.stream()
-            .filter(group -> hasMembers(group) && group.protocol().equals(CONSUMER))
-            .map(GroupListing::groupId)
-            .toList();
-    Map<String, Set<String>> assigned = new HashMap<>();
-    if (consumers.isEmpty()) {
-      return assigned;
-    }
-    for (ConsumerGroupDescription group :
-        AdminFutures.get(
-                admin.describeConsumerGroups(consumers).all(), "describing groups", deadline)
-            .values()) {
-      Set<String> topics = new HashSet<>();
-      group
-          .members()
-          .forEach(
-              member -> member.assignment().topicPartitions().forEach(p -> topics.add(p.topic())));
-      assigned.put(group.groupId(), topics);
-    }
-    return assigned;
   }
 }

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicChange;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
@@ -28,10 +29,8 @@ import org.apache.kafka.clients.admin.DeleteTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -250,19 +249,20 @@ public final class TopicChanges {
   /** Each request may go to another broker, and one that is busy does not know the topics yet. */
   private boolean leadersAnswer(List<String> created)
       throws UnansweredException, InterruptedException {
-    Map<String, TopicDescription> topics = new TopicStates(admin, deadline).describe(created);
-    if (topics.size() < created.size()) {
-      return false;
-    }
-    Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-    for (TopicDescription topic : topics.values()) {
-      for (TopicPartitionInfo each : topic.partitions()) {
-        ends.put(new TopicPartition(topic.name(), each.partition()), OffsetSpec.latest());
-      }
-    }
-    KafkaFuture<?> answers = admin.listOffsets(ends).all();
-    AdminFutures.await(
-        answers, "waiting for new partitions", UnknownTopicOrPartitionException.class, deadline);
-    return !answers.isCompletedExceptionally();
+    AdminPages pages = new AdminPages(admin, deadline);
+    List<TopicPartition> partitions = new ArrayList<>();
+    pages.topics(
+        created,
+        topic ->
+            topic
+                .partitions()
+                .forEach(
+                    each -> partitions.add(new TopicPartition(topic.name(), each.partition()))));
+    return partitions.stream().map(TopicPartition::topic).distinct().count() == created.size()
+        && pages.offsets(
+            partitions,
+            partition -> OffsetSpec.latest(),
+            List.of(UnknownTopicOrPartitionException.class),
+            (partition, end) -> {});
   }
 }

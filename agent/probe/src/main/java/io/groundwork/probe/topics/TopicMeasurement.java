@@ -3,11 +3,10 @@ package io.groundwork.probe.topics;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicContents;
 import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
@@ -27,73 +24,45 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Reads the offsets, sizes and readers of topics. */
 public final class TopicMeasurement {
+  /** Partitions whose offsets are read together. */
+  private static final int PARTITIONS = 5000;
+
   private final Admin admin;
   private final QueryDeadline deadline;
-  private final List<TopicPartition> partitions = new ArrayList<>();
+  private final AdminPages pages;
+
   private final Set<Integer> leaders = new TreeSet<>();
+  private final Map<String, List<TopicContents.Partition>> measured = new HashMap<>();
+  private final Map<String, Long> lastWrites = new HashMap<>();
 
   public TopicMeasurement(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
+    this.pages = new AdminPages(admin, deadline);
   }
 
   public TopicAnswer.Contents read(TopicQuery.Measure query)
       throws UnansweredException, InterruptedException {
-    Collection<TopicDescription> topics =
-        new TopicStates(admin, deadline).describe(query.names()).values();
-    for (TopicDescription topic : topics) {
-      addPartitions(topic);
+    List<TopicPartition> partitions = new ArrayList<>();
+    pages.topics(new TreeSet<>(query.names()), topic -> partitions.addAll(led(topic)));
+    Set<String> topics = Set.copyOf(query.names());
+    ReplicaSizes sizes = ReplicaSizes.read(admin, leaders, topics, deadline);
+    for (List<TopicPartition> page : AdminPages.split(partitions, PARTITIONS)) {
+      measure(page, query.ages(), sizes);
     }
-    long now = System.currentTimeMillis();
-    var starts = offsets(topic -> OffsetSpec.earliest());
-    // The end comes first: a message that arrives between the two requests must not count as old.
-    var ends = offsets(topic -> OffsetSpec.latest());
-    var recents =
-        offsets(
-            topic ->
-                OffsetSpec.forTimestamp(Math.max(0, now - query.ages().getOrDefault(topic, now))));
-    var newest = newest();
-    Map<TopicPartition, Long> sizes = sizes();
-    Map<String, List<TopicContents.Reader>> readers =
-        new ReadingGroups(admin, deadline).of(Set.copyOf(query.names()));
+    Map<String, List<TopicContents.Reader>> readers = new ReadingGroups(admin, deadline).of(topics);
     Map<String, TopicContents> contents = new TreeMap<>();
-    for (TopicDescription topic : topics) {
-      List<TopicContents.Partition> own = new ArrayList<>();
-      long lastWrite = -1;
-      for (TopicPartitionInfo each : topic.partitions()) {
-        TopicPartition partition = new TopicPartition(topic.name(), each.partition());
-        long start = of(starts, partition).offset();
-        long end = Math.max(start, of(ends, partition).offset());
-        long found = of(recents, partition).offset();
-        long recent = found < 0 ? end : Math.max(start, Math.min(found, end));
-        own.add(new TopicContents.Partition(start, recent, end, sizes.getOrDefault(partition, 0L)));
-        if (newest.containsKey(partition)) {
-          lastWrite = Math.max(lastWrite, of(newest, partition).timestamp());
-        }
-      }
-      contents.put(
-          topic.name(),
-          new TopicContents(
-              own,
-              lastWrite < 0 ? null : lastWrite,
-              readers.getOrDefault(topic.name(), List.of())));
-    }
+    measured.forEach(
+        (topic, own) ->
+            contents.put(
+                topic,
+                new TopicContents(
+                    own, lastWrites.get(topic), readers.getOrDefault(topic, List.of()))));
     return new TopicAnswer.Contents(contents);
   }
 
-  /** Returns the newest message of each partition; none from Kafka 2, which cannot find it. */
-  private Map<TopicPartition, ListOffsetsResultInfo> newest()
-      throws UnansweredException, InterruptedException {
-    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    partitions.forEach(partition -> wanted.put(partition, OffsetSpec.maxTimestamp()));
-    var asked = admin.listOffsets(wanted).all();
-    AdminFutures.await(asked, "reading offsets", UnsupportedVersionException.class, deadline);
-    return asked.isCompletedExceptionally()
-        ? Map.of()
-        : AdminFutures.get(asked, "reading offsets", deadline);
-  }
-
-  private void addPartitions(TopicDescription topic) throws UnansweredException {
+  private List<TopicPartition> led(TopicDescription topic) throws UnansweredException {
+    List<TopicPartition> partitions = new ArrayList<>();
     for (TopicPartitionInfo each : topic.partitions()) {
       TopicPartition partition = new TopicPartition(topic.name(), each.partition());
       if (each.leader() == null || each.leader().id() < 0) {
@@ -102,32 +71,54 @@ public final class TopicMeasurement {
       partitions.add(partition);
       leaders.add(each.leader().id());
     }
+    return partitions;
   }
 
-  private Map<TopicPartition, ListOffsetsResultInfo> offsets(Function<String, OffsetSpec> byTopic)
+  private void measure(List<TopicPartition> partitions, Map<String, Long> ages, ReplicaSizes sizes)
       throws UnansweredException, InterruptedException {
-    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    partitions.forEach(partition -> wanted.put(partition, byTopic.apply(partition.topic())));
-    return AdminFutures.get(admin.listOffsets(wanted).all(), "reading offsets", deadline);
-  }
-
-  private static ListOffsetsResultInfo of(
-      Map<TopicPartition, ListOffsetsResultInfo> offsets, TopicPartition partition) {
-    return Objects.requireNonNull(offsets.get(partition));
-  }
-
-  private Map<TopicPartition, Long> sizes() throws UnansweredException, InterruptedException {
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    for (Map<String, LogDirDescription> directories :
-        AdminFutures.get(
-                admin.describeLogDirs(leaders).allDescriptions(), "reading sizes", deadline)
-            .values()) {
-      for (LogDirDescription directory : directories.values()) {
-        directory
-            .replicaInfos()
-            .forEach((partition, replica) -> sizes.merge(partition, replica.size(), Long::max));
-      }
+    long now = System.currentTimeMillis();
+    var starts = offsets(partitions, partition -> OffsetSpec.earliest());
+    // The end comes first: a message that arrives between the two requests must not count as old.
+    var ends = offsets(partitions, partition -> OffsetSpec.latest());
+    var recents =
+        offsets(
+            partitions,
+            partition ->
+                OffsetSpec.forTimestamp(
+                    Math.max(0, now - ages.getOrDefault(partition.topic(), now))));
+    readLastWrites(partitions);
+    for (TopicPartition partition : partitions) {
+      long start = Objects.requireNonNull(starts.get(partition));
+      long end = Math.max(start, Objects.requireNonNull(ends.get(partition)));
+      long found = Objects.requireNonNull(recents.get(partition));
+      long recent = found < 0 ? end : Math.max(start, Math.min(found, end));
+      long bytes = sizes.largest(partition.topic(), partition.partition());
+      measured
+          .computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+          .add(new TopicContents.Partition(start, recent, end, bytes));
     }
-    return sizes;
+  }
+
+  /** Kafka 2 cannot find the newest message of a partition. */
+  private void readLastWrites(List<TopicPartition> partitions)
+      throws UnansweredException, InterruptedException {
+    pages.offsets(
+        partitions,
+        partition -> OffsetSpec.maxTimestamp(),
+        List.of(UnsupportedVersionException.class),
+        (partition, newest) -> {
+          if (newest.timestamp() >= 0) {
+            lastWrites.merge(partition.topic(), newest.timestamp(), Long::max);
+          }
+        });
+  }
+
+  private Map<TopicPartition, Long> offsets(
+      List<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> which)
+      throws UnansweredException, InterruptedException {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    pages.offsets(
+        partitions, which, List.of(), (partition, at) -> offsets.put(partition, at.offset()));
+    return offsets;
   }
 }

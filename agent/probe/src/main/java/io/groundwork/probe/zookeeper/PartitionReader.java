@@ -5,9 +5,8 @@ import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
-import io.groundwork.agent.query.PartitionCounter;
-import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.PartitionSnapshot;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.ProbeTopic;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of Kafka's partitions from ZooKeeper, with one znode for each topic and one for
- * each partition, and counts or lists them. A partition without a state has no replicas in sync. If
- * existing data cannot be read, the query fails, so that such partitions are never taken for in
- * sync.
+ * each partition, and lists them. A partition without a state has no replicas in sync. If existing
+ * data cannot be read, the query fails, so that such partitions are never taken for in sync.
  *
  * <p>Deleted topics are left out. Their znodes stay until every broker that had a replica is back,
  * and their replicas never get in sync again.
@@ -44,7 +41,6 @@ public final class PartitionReader {
   private final String topics;
   private final KafkaZnodes znodes = new KafkaZnodes();
   private final Collection<Integer> registered = new TreeSet<>();
-  private final Collection<Integer> holders = new TreeSet<>();
   private final SortedMap<String, Topic> seen = new TreeMap<>();
   private int controller = -1;
 
@@ -65,11 +61,15 @@ public final class PartitionReader {
     this.topics = chroot + "/brokers/topics";
   }
 
-  /** Returns all partitions, counted by health. */
-  public static Answer countByHealth(
-      ZkSessions sessions, KafkaQuery.Partitions query, QueryDeadline deadline)
+  /**
+   * Returns all partitions.
+   *
+   * @param minimums whether to read min.insync.replicas of the topics, too
+   */
+  public static PartitionSnapshot snapshot(
+      ZkSessions sessions, MetadataSource source, boolean minimums, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    return read(sessions, query.source(), query.minimums(), deadline).countByHealth(query);
+    return read(sessions, source, minimums, deadline).snapshot();
   }
 
   /** Returns the partitions that are assigned to some brokers. */
@@ -136,7 +136,6 @@ public final class PartitionReader {
   }
 
   private void partition(String name, int number, List<Integer> replicas, Topic topic) {
-    holders.addAll(replicas);
     topic.partitions.put(number, new PartitionReplicas(name, number, replicas, List.of()));
     readIfExists(
         topics + "/" + name + "/partitions/" + number + "/state",
@@ -194,17 +193,15 @@ public final class PartitionReader {
     return new Answer.AssignedPartitions(List.copyOf(registered), placed);
   }
 
-  private Answer countByHealth(KafkaQuery.Partitions query) throws UnansweredException {
-    List<Integer> brokers = List.copyOf(registered);
-    PartitionCounter partitionCounter = new PartitionCounter(query, brokers);
-    try {
-      for (Map.Entry<String, Topic> each : seen.entrySet()) {
-        partitionCounter.add(each.getValue().minimum, each.getValue().partitions.values());
-      }
-    } catch (IllegalStateException e) {
-      throw new UnansweredException(ClientErrors.describe(e), true);
-    }
-    return new Answer.Partitions(
-        brokers, controller, new ArrayList<>(holders), partitionCounter.counts());
+  private PartitionSnapshot snapshot() {
+    return new PartitionSnapshot(
+        List.copyOf(registered),
+        controller,
+        seen.values().stream()
+            .map(
+                each ->
+                    new PartitionSnapshot.Topic(
+                        each.minimum, List.copyOf(each.partitions.values())))
+            .toList());
   }
 }

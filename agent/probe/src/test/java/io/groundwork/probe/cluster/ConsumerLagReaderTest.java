@@ -1,36 +1,65 @@
 package io.groundwork.probe.cluster;
 
+import static io.groundwork.probe.GeneratedKafka.END;
+import static io.groundwork.probe.GeneratedKafka.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.ConsumerGroups;
 import io.groundwork.agent.query.ConsumerGroups.Group;
-import io.groundwork.probe.cluster.ConsumerLagReader.Range;
+import io.groundwork.probe.GeneratedKafka;
+import io.groundwork.probe.client.QueryDeadline;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class ConsumerLagReaderTest {
-  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-  private static final TopicPartition CLICKS = new TopicPartition("clicks", 0);
-  private static final Map<TopicPartition, Range> RANGES =
-      Map.of(ORDERS, new Range(0, 100), CLICKS, new Range(50, 60));
+  private static final TopicPartition ORDERS = new TopicPartition(GeneratedKafka.topic(0), 0);
+  private static final TopicPartition CLICKS = new TopicPartition(GeneratedKafka.topic(1), 0);
+  private final GeneratedKafka kafka = new GeneratedKafka(2, 1000);
 
-  @Test
-  void theLagOfAllPartitionsIsAdded() {
-    assertThat(ConsumerLagReader.group("g", Map.of(ORDERS, 70L, CLICKS, 55L), RANGES))
-        .isEqualTo(new Group("g", 35, 0, "orders"));
+  private ConsumerGroups read(Map<TopicPartition, Long> offsets) throws Exception {
+    kafka.groups.put("g", () -> offsets);
+    return new ConsumerLagReader(kafka.admin(), new QueryDeadline(60_000)).read(5);
   }
 
   @Test
-  void deletedMessagesAreMissedAndNoLag() {
-    assertThat(ConsumerLagReader.group("g", Map.of(ORDERS, 0L, CLICKS, 20L), RANGES))
-        .isEqualTo(new Group("g", 110, 30, "clicks"));
+  void theLagOfAllPartitionsIsAdded() throws Exception {
+    assertThat(read(Map.of(ORDERS, END - 30, CLICKS, END - 5)).behind().first())
+        .containsExactly(new Group("g", 35, 0, ORDERS.topic()));
   }
 
   @Test
-  void deletedTopicsAndOffsetsBeyondTheEndCountNothing() {
+  void deletedMessagesAreMissedAndNoLag() throws Exception {
+    assertThat(read(Map.of(ORDERS, START, CLICKS, START - 30)).overtaken().first())
+        .containsExactly(new Group("g", 200, 30, CLICKS.topic()));
+  }
+
+  @Test
+  void deletedTopicsAndOffsetsBeyondTheEndCountNothing() throws Exception {
     assertThat(
-            ConsumerLagReader.group(
-                "g", Map.of(ORDERS, 101L, new TopicPartition("gone", 0), 1L), RANGES))
-        .isEqualTo(new Group("g", 0, 0, "orders"));
+            read(Map.of(ORDERS, END + 1, new TopicPartition("gone", 0), 1L))
+                .withoutMembers()
+                .first())
+        .containsExactly(new Group("g", 0, 0, ORDERS.topic()));
+  }
+
+  @Test
+  void whatCannotBeReadIsNamedAndHidesNothingElse() throws Exception {
+    kafka.withoutLeader.add(CLICKS);
+    kafka.group("silent", 0, 1, START);
+    kafka.withoutCoordinator.add("silent");
+
+    ConsumerGroups groups = read(Map.of(ORDERS, END - 1, CLICKS, START));
+
+    assertThat(groups.behind().first()).containsExactly(new Group("g", 1, 0, ORDERS.topic()));
+    assertThat(groups.unread().first()).extracting(Group::name).containsExactly("g", "silent");
+  }
+
+  @Test
+  void theEndsOfManyPartitionsAreReadInSmallRequests() throws Exception {
+    kafka.group("all", 0, 2, END - 1);
+
+    assertThat(read(Map.of()).behind().first()).extracting(Group::lag).containsExactly(2000L);
+    assertThat(kafka.largestOffsetRequest).isEqualTo(250);
   }
 }

@@ -65,6 +65,7 @@ class KafkaMetadataReaderTest {
     Answer.Partitions counted =
         (Answer.Partitions)
             reader()
+                .snapshot(true)
                 .countByHealth(
                     new KafkaQuery.Partitions(SOURCE, ONE, List.of("b"), true, 3, MILLIS));
     assertThat(counted.registeredBrokers()).containsExactly(0, 1, 2);

@@ -84,8 +84,8 @@ class MutationQuotaTest {
     kafka.topic("orders", List.of(0), List.of(0));
     kafka.topic(probeTopic().name(), List.of(1), List.of());
 
-    assertThat(new KafkaMetadataReader(kafka.admin(), deadline).topics())
-        .containsOnlyKeys("orders");
+    assertThat(new KafkaMetadataReader(kafka.admin(), deadline).topicNames())
+        .containsExactly("orders");
     assertThat(
             new TopicStates(kafka.admin(), deadline)
                 .read(new TopicQuery.Describe("", List.of(), false, 1))

@@ -47,8 +47,7 @@ class PartitionReaderTest {
 
   private Answer.Partitions ask(BrokerSet apart, String... named) throws Exception {
     return (Answer.Partitions)
-        PartitionReader.countByHealth(
-            server.sessions(), query(apart, named), new QueryDeadline(TIMEOUT_MILLIS));
+        countByHealth(server.sessions(), query(apart, named), new QueryDeadline(TIMEOUT_MILLIS));
   }
 
   private KafkaQuery.Partitions query(BrokerSet apart, String... named) {
@@ -70,6 +69,12 @@ class PartitionReaderTest {
             server.sessions(), query, new QueryDeadline(TIMEOUT_MILLIS));
   }
 
+  private static Answer countByHealth(
+      ZkSessions sessions, KafkaQuery.Partitions query, QueryDeadline deadline) throws Exception {
+    return PartitionReader.snapshot(sessions, query.source(), query.minimums(), deadline)
+        .countByHealth(query);
+  }
+
   @Test
   void aClusterWithoutTopicsHasNoPartitions() throws Exception {
     assertThat(ask(BrokerSet.NONE))
@@ -86,9 +91,7 @@ class PartitionReaderTest {
             true,
             3,
             TIMEOUT_MILLIS);
-    assertThat(
-            PartitionReader.countByHealth(
-                server.sessions(), elsewhere, new QueryDeadline(TIMEOUT_MILLIS)))
+    assertThat(countByHealth(server.sessions(), elsewhere, new QueryDeadline(TIMEOUT_MILLIS)))
         .isEqualTo(new Answer.Partitions(List.of(), -1, List.of(), List.of()));
   }
 
@@ -184,10 +187,7 @@ class PartitionReaderTest {
     kafka.topic("a", 1, 3, 3, "");
     ask(ONE);
     server.stopServer();
-    assertThatThrownBy(
-            () ->
-                PartitionReader.countByHealth(
-                    server.sessions(), query(ONE), new QueryDeadline(500)))
+    assertThatThrownBy(() -> countByHealth(server.sessions(), query(ONE), new QueryDeadline(500)))
         .isInstanceOf(UnansweredException.class)
         .hasMessageContaining(server.connect());
   }
@@ -208,9 +208,7 @@ class PartitionReaderTest {
               3,
               TIMEOUT_MILLIS);
       for (int again = 0; again < 2; again++) {
-        assertThat(
-                PartitionReader.countByHealth(
-                    old.sessions(), answer, new QueryDeadline(TIMEOUT_MILLIS)))
+        assertThat(countByHealth(old.sessions(), answer, new QueryDeadline(TIMEOUT_MILLIS)))
             .isEqualTo(supportsMultiRead);
       }
       assertThat(old.refused()).isEqualTo(1);

@@ -97,7 +97,7 @@ final class ProbeProcess implements AutoCloseable {
         command.add("-XX:SharedArchiveFile=" + ARCHIVE);
       }
       // The probe lives for seconds. So it uses only the fast compiler, with higher thresholds, and
-      // just enough heap to list 100,000 partitions.
+      // just enough heap for a cluster within ClusterLimits.
       command.addAll(
           List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-Xmx384m"));
       // Java 17 maps the archive's objects only with this collector.

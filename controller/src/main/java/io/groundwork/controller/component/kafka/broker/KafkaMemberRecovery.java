@@ -128,7 +128,9 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
 
   @Override
   public OptionalLong bytesToCopy(NodeQueries nodeQueries) {
-    NodeQuery.ReadOnly query = new KafkaQuery.Layout(others.endpoints(), List.of(), MILLIS);
+    NodeQuery.ReadOnly query =
+        new KafkaQuery.Layout(
+            others.endpoints(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, MILLIS);
     return nodeQueries.ask(others.queryHost(), query) instanceof Answer.Layout layout
         ? OptionalLong.of(layout.partitions().stream().mapToLong(this::bytesToCopy).sum())
         : OptionalLong.empty();

@@ -26,6 +26,7 @@ import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.Map;
 
 /** Refuses a stage that the cluster cannot reach from the one that it is in. */
 public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings findings) {
@@ -149,6 +150,9 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
       checkHealth(nodeQueries);
       checkStoredMinimums(nodeQueries);
     }
+    if (begins && brokers.reachable().stream().allMatch(each -> each.process().isListening())) {
+      checkSize(nodeQueries);
+    }
     if (finalizes) {
       report(
           new BrokersLeftZooKeeper(brokers, MigrationRecords.of(planContext, brokers)),
@@ -191,6 +195,25 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
       Verdict inSync = new PartitionsInSync(brokers).check(nodeQueries);
       if (!(inSync instanceof Verdict.Pass)) {
         refuse(inSync.why(), why, action);
+      }
+    }
+  }
+
+  /** If the cluster does not answer now, the first gate of the first step waits for it. */
+  private void checkSize(NodeQueries nodeQueries) {
+    String why = "each step of a migration compares all that the cluster stores";
+    ContentPages pages = new ContentPages(brokers, nodeQueries);
+    try {
+      pages
+          .exceededLimit()
+          .ifPresent(seen -> refuse(seen, why, "Delete topics or groups that are no longer used."));
+      Map<String, String> unused = pages.cluster();
+    } catch (UnreadableException e) {
+      if (e.verdict() instanceof Verdict.Never) {
+        refuse(
+            "the cluster's contents cannot be read: " + e.why(),
+            why,
+            "Remove the cause, and run the command again.");
       }
     }
   }

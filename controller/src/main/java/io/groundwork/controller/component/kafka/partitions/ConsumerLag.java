@@ -24,7 +24,9 @@ import java.util.stream.Collectors;
 public final class ConsumerLag {
   private static final String LAG = "consumer lag";
   private static final int SHOWN = 5;
-  private static final int MILLIS = 8000;
+
+  /** For the largest clusters. The probe gives up as soon as one request takes some seconds. */
+  private static final int MILLIS = 120_000;
 
   private ConsumerLag() {}
 

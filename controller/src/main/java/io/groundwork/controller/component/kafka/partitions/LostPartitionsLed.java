@@ -68,7 +68,11 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
               Answer.Layout.class,
               nodeChanges.ask(
                   brokers.queryHost(),
-                  new KafkaQuery.Layout(brokers.endpoints(), List.of(), MILLIS)));
+                  new KafkaQuery.Layout(
+                      brokers.endpoints(),
+                      List.of(),
+                      KafkaQuery.Layout.Selection.UNHEALTHY,
+                      MILLIS)));
       return elect(
           layout.partitions().stream()
               .filter(each -> each.leader() < 0 && each.replicas().stream().anyMatch(ids::contains))

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.Log;
@@ -24,9 +25,11 @@ import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the gates and steps that close the traps of a migration. */
@@ -34,7 +37,7 @@ class MigrationGatesTest {
   private final SimulatedMigration lab = new SimulatedMigration();
   private final Map<String, String> log = new TreeMap<>();
   private final Map<String, String> znodes = new TreeMap<>();
-  private final Map<String, String> contents = new TreeMap<>();
+  private final FakeContents contents = new FakeContents();
   private List<Answer.Setting> settings = List.of();
   private String otherZnodes = "";
   private int connections = 1;
@@ -46,8 +49,8 @@ class MigrationGatesTest {
           return new Answer.Tree(log);
         } else if (query instanceof Znodes) {
           return new Answer.Tree(znodes);
-        } else if (query instanceof MigrationQuery.Contents) {
-          return new Answer.Tree(Map.copyOf(contents));
+        } else if (FakeContents.answers(query)) {
+          return contents.answer(host, query);
         } else if (query instanceof MigrationQuery.OtherZnodes) {
           return new Answer.Text(otherZnodes);
         } else if (query instanceof NodeQuery.Srvr) {
@@ -229,31 +232,35 @@ class MigrationGatesTest {
 
   @Test
   void whatIsMissingOrDifferentAfterAStepClosesItsGate() {
-    contents.putAll(
-        Map.of(
-            "topic t",
-            "id A, replicas [0, 1]",
-            "offset of group g in t-0",
-            "50",
-            "user u",
-            "[SCRAM_SHA_512/8192]"));
+    contents.values.put("user u", "[SCRAM_SHA_512/8192]");
     List<Phase> phases = lab.install("migrating").want("kraft").steps().get(0).phases();
     assertThat(gate(phases, "contents read").check(queries)).isInstanceOf(Verdict.Pass.class);
 
-    contents.putAll(
-        Map.of(
-            "topic t",
-            "id A, replicas [0, 1] [1, 2]",
-            "offset of group g in t-0",
-            "100",
-            "topic new",
-            "id B"));
-    assertThat(gate(phases, "contents unchanged").check(queries)).isInstanceOf(Verdict.Pass.class);
-
-    contents.putAll(Map.of("topic t", "id C, replicas [0, 1]", "offset of group g in t-0", "9"));
-    contents.remove("user u");
+    contents.values.clear();
     assertThat(gate(phases, "contents unchanged").check(queries).why())
-        .contains("topic t was id A", "t-0 was 50, is 9", "user u is missing");
+        .contains("user u is missing");
+  }
+
+  @Test
+  void aClusterBeyondTheLimitsDoesNotBeginToMigrateButCanGoBack() {
+    lab.want("migrating");
+    contents.partitions = ClusterLimits.PARTITIONS;
+    Map<Integer, Long> offsets = new HashMap<>();
+    IntStream.range(0, 2500).forEach(partition -> offsets.put(partition, 1L));
+    IntStream.range(0, 1000).forEach(number -> contents.idle("g" + number, Map.of("t", offsets)));
+    assertThat(refusedEdits()).isEmpty();
+
+    contents.idle("one more", Map.of("t", Map.of(0, 1L)));
+    assertThat(refusedEdits())
+        .singleElement()
+        .asString()
+        .contains("more than 2,500,000 committed offsets");
+
+    contents.partitions++;
+    assertThat(refusedEdits()).singleElement().asString().contains("more than 250,000 partitions");
+
+    lab.install("migrating").want("zookeeper");
+    assertThat(refusedEdits()).isEmpty();
   }
 
   private List<Phase> stopZooKeeper(Findings findings) {
