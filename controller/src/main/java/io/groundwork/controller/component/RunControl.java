@@ -44,6 +44,9 @@ public interface RunControl {
   /** Repeats a step until it passes. */
   void run(Step step);
 
+  /** Returns a monotonic time in nanoseconds: that by which gates wait. */
+  long nanos();
+
   void throwIfCancelled();
 
   void report(Event event);

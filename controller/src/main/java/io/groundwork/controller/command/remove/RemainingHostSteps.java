@@ -75,7 +75,9 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
     List<Answer.Layout> seen = new ArrayList<>();
     new GateRunner(context)
         .requireOpen(
-            List.of(RemoveOperation.createReassignmentGates(planContext).locationGate(seen::add)));
+            List.of(
+                RemoveOperation.createReassignmentGates(planContext)
+                    .locationGate(List.of(), seen::add)));
     List<String> left =
         seen.get(seen.size() - 1).partitions().stream()
             .filter(partitionLayout -> !stay.containsAll(partitionLayout.replicas()))

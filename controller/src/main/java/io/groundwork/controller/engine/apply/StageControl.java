@@ -29,6 +29,11 @@ public record StageControl(RunContext context) implements RunControl {
   }
 
   @Override
+  public long nanos() {
+    return context.runInputs().ticker().nanos();
+  }
+
+  @Override
   public boolean hasTransitions(PlanContext planContext) {
     return new PendingStages(context, planContext).hasTransitions();
   }

@@ -1,7 +1,5 @@
 package io.groundwork.controller.component.kafka.moves;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.component.RunControl;
@@ -11,10 +9,10 @@ import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /** Reports moves of partitions and their progress as events. */
 final class MoveReport {
@@ -81,24 +79,21 @@ final class MoveReport {
   }
 
   /**
-   * Reports the progress of moves between brokers.
+   * Reports the progress of all moves.
    *
-   * @param after the bytes to copy after these moves
+   * @param time how long the rest takes; empty if that is unknown
    */
-  void progress(List<PartitionMove> moves, Answer.Layout seen, long after) {
-    Set<String> names = moves.stream().map(PartitionMove::toString).collect(Collectors.toSet());
-    List<PartitionLayout> moving =
-        seen.partitions().stream()
-            .filter(each -> names.contains(each.toString()) && each.isMoving())
-            .toList();
-    progress(
-        moving.size(), after + moving.stream().mapToLong(PartitionLayout::remainingBytes).sum());
-  }
-
-  void progress(int moving, long left) {
+  void progress(int moving, long left, Optional<Duration> time) {
+    all = Math.max(all, left); // Producers may have added more than has been copied.
     String text =
-        "partitions moving: %d, %s of %s left to copy"
-            .formatted(moving, Format.bytes(left), Format.bytes(all));
+        "partitions moving: %d, %s of %s left to copy%s"
+            .formatted(
+                moving,
+                Format.bytes(left),
+                Format.bytes(all),
+                time.filter(known -> left > 0)
+                    .map(known -> ", about " + Format.age(known.toSeconds()))
+                    .orElse(""));
     context.report(new Event.Progress(reassignmentGates.queryHost(), Broker.NAME + ": " + text));
     long tenth = all == 0 ? 0 : (all - left) * 100 / all / TOLD_PERCENT;
     if (tenth > toldTenth && all > 0) {

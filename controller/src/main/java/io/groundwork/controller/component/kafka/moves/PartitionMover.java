@@ -4,7 +4,11 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaPlace;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.moves.MoveProgress.Unfinished;
 import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
@@ -12,14 +16,13 @@ import io.groundwork.controller.component.kafka.partitions.ReplicasPlaced;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Moves partitions in batches of about one minute. For each batch it checks the cluster and the
  * free space, sets the throttle, moves replicas between brokers until they are in sync, and then
- * between the directories of a broker.
+ * between the directories of a broker. It waits as long as {@link MoveProgress} sees progress.
  *
  * <p>Kafka continues a started move even if this run ends, and Kafka stores the throttle. If a run
  * ends during a batch, that batch continues with its throttle, and the next run waits for it first.
@@ -27,14 +30,6 @@ import java.util.List;
  * batch.
  */
 final class PartitionMover {
-  private static final Duration LEAST = Duration.ofMinutes(10);
-
-  /**
-   * A batch may take this many times longer than computed, because brokers have other work, too.
-   * After that it counts as stuck.
-   */
-  private static final int SLOWER = 4;
-
   private final RunControl context;
   private final PartitionMoveSteps reassignmentGates;
   private final long bytesPerSecond;
@@ -62,8 +57,13 @@ final class PartitionMover {
 
   /** Returns the current placement of all partitions. */
   Answer.Layout layout() {
+    return layout(List.of());
+  }
+
+  /** Does the same for some topics; for all if none is named. */
+  private Answer.Layout layout(List<String> topics) {
     List<Answer.Layout> seen = new ArrayList<>();
-    context.requireOpen(List.of(reassignmentGates.locationGate(seen::add)));
+    context.requireOpen(List.of(reassignmentGates.locationGate(topics, seen::add)));
     return seen.get(seen.size() - 1);
   }
 
@@ -106,7 +106,9 @@ final class PartitionMover {
         context.requireOpen(replicaSteps.healthGates(reassigned(batch), movingWithin(batch)));
       }
       after -= bytes(batch);
-      List<PlannedMove> still = unchanged(batch, layout());
+      List<PlannedMove> still =
+          unchanged(
+              batch, layout(batch.stream().map(each -> each.move().topic()).distinct().toList()));
       if (!still.isEmpty()) {
         context.requireOpen(
             List.of(
@@ -147,7 +149,7 @@ final class PartitionMover {
   private void batch(List<PlannedMove> batch, long after, boolean begins) {
     List<PartitionMove> moves = reassigned(batch);
     List<ReplicaPlace> places = batch.stream().flatMap(each -> each.places().stream()).toList();
-    Duration patience = LEAST.plusSeconds(SLOWER * bytes(batch) / bytesPerSecond);
+    Brokers brokers = replicaSteps.brokers();
     long within = batch.stream().mapToLong(each -> each.bytes() * each.within().size()).sum();
     try {
       throttle(moves, movingWithin(batch));
@@ -155,18 +157,24 @@ final class PartitionMover {
         if (begins) {
           start(batch);
         }
-        context.requireOpen(
-            List.of(
-                reassignmentGates.completionGate(
-                    moves, patience, seen -> report.progress(moves, seen, after + within))));
+        MoveProgress progress = progress();
+        Gate moved =
+            reassignmentGates.completionGate(
+                moves,
+                MoveProgress.UNLIMITED,
+                seen -> observe(progress, Unfinished.of(moves, seen), after + within));
+        context.requireOpen(List.of(progress.watch(brokers, moved)));
       }
       if (!places.isEmpty()) {
-        context.run(
+        MoveProgress progress = progress();
+        Step placed =
             new ReplicasPlaced(
-                replicaSteps.brokers(),
+                brokers,
                 places,
-                patience,
-                (replicas, left) -> report.progress(replicas, after + left)));
+                MoveProgress.UNLIMITED,
+                (replicas, left, copied) ->
+                    observe(progress, new Unfinished(replicas, left, copied), after));
+        context.run(progress.watch(brokers, placed));
       }
     } catch (RuntimeException e) {
       report.note(
@@ -176,6 +184,19 @@ final class PartitionMover {
               + " the rest and remove the throttles");
       throw e;
     }
+  }
+
+  private MoveProgress progress() {
+    return new MoveProgress(context::nanos, bytesPerSecond, report::note);
+  }
+
+  /**
+   * @param after the bytes to copy after these moves
+   */
+  private void observe(MoveProgress progress, Unfinished unfinished, long after) {
+    progress.add(unfinished);
+    long left = after + unfinished.left();
+    report.progress(unfinished.moving(), left, progress.timeFor(left));
   }
 
   /** Brokers learn the directories first. Otherwise they choose by the number of partitions. */

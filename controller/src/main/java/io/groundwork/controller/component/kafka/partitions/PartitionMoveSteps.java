@@ -162,19 +162,25 @@ public final class PartitionMoveSteps {
   }
 
   /**
-   * Returns a gate that reads where all partitions are.
+   * Returns a gate that reads where partitions are.
    *
+   * @param topics those to read; empty for all
    * @param told receives the layout
    */
-  public Gate locationGate(Consumer<Answer.Layout> told) {
-    return new PartitionsLocated(this, told);
+  public Gate locationGate(List<String> topics, Consumer<Answer.Layout> told) {
+    return new PartitionsLocated(this, topics, told);
   }
 
   /** Reads where all partitions are. */
   public Answer.Layout layout(NodeQueries nodeQueries) throws UnreadableException {
+    return layout(List.of(), nodeQueries);
+  }
+
+  private Answer.Layout layout(List<String> topics, NodeQueries nodeQueries)
+      throws UnreadableException {
     return UnreadableException.expect(
         Answer.Layout.class,
-        nodeQueries.ask(queryHost(), new KafkaQuery.Layout(endpoints(), List.of(), MILLIS)));
+        nodeQueries.ask(queryHost(), new KafkaQuery.Layout(endpoints(), topics, MILLIS)));
   }
 
   /**
@@ -207,8 +213,9 @@ public final class PartitionMoveSteps {
     return brokers.endpoints();
   }
 
-  /** Passes when the layout of all partitions has been read. */
-  private record PartitionsLocated(PartitionMoveSteps steps, Consumer<Answer.Layout> told)
+  /** Passes when the layout has been read. */
+  private record PartitionsLocated(
+      PartitionMoveSteps steps, List<String> topics, Consumer<Answer.Layout> told)
       implements KafkaGate {
     @Override
     public Brokers brokers() {
@@ -228,7 +235,7 @@ public final class PartitionMoveSteps {
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       try {
-        Answer.Layout layout = steps.layout(nodeQueries);
+        Answer.Layout layout = steps.layout(topics, nodeQueries);
         told.accept(layout);
         return new Verdict.Pass(
             layout.partitions().size() + " partitions on brokers " + layout.brokers());

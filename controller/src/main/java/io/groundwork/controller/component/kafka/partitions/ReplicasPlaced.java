@@ -30,9 +30,12 @@ public record ReplicasPlaced(
     implements KafkaStep {
   private static final int MILLIS = 60_000;
 
-  /** Receives the number of replicas that still move, and the bytes that they have to copy. */
+  /**
+   * Receives the number of replicas that still move, the bytes that they lack, and those that they
+   * have.
+   */
   public interface Progress {
-    void left(int replicas, long bytes);
+    void left(int replicas, long bytes, long copied);
   }
 
   /** A replica with the path of its directory. */
@@ -48,6 +51,7 @@ public record ReplicasPlaced(
     List<ReplicaPlace> moving = new ArrayList<>();
     List<ReplicaPlace> unrequested = new ArrayList<>();
     long bytes = 0;
+    long copied = 0;
     for (int id : new TreeSet<>(places.stream().map(ReplicaPlace::broker).toList())) {
       List<LogDirectory> directories;
       try {
@@ -69,16 +73,16 @@ public record ReplicasPlaced(
         }
         if (!isThere && !all.isEmpty()) {
           moving.add(place);
-          bytes +=
-              all.stream().mapToLong(copy -> copy.replica().bytes()).max().orElse(0)
-                  - wanted.map(copy -> copy.replica().bytes()).orElse(0L);
+          long own = wanted.map(copy -> copy.replica().bytes()).orElse(0L);
+          copied += own;
+          bytes += all.stream().mapToLong(copy -> copy.replica().bytes()).max().orElse(0) - own;
           if (!isArriving(wanted)) {
             unrequested.add(place);
           }
         }
       }
     }
-    progress.left(moving.size(), bytes);
+    progress.left(moving.size(), bytes, copied);
     return moving.isEmpty()
         ? new Verdict.Pass("replicas in their directories: " + places.size())
         : request(unrequested, moving, nodeChanges);

@@ -100,7 +100,7 @@ class MoveGatesTest {
     ReplicaPlace place = new ReplicaPlace("t", 0, 1, "/data/2");
     Step placed =
         new ReplicasPlaced(
-            steps().brokers(), List.of(place), Duration.ofMinutes(1), (n, bytes) -> {});
+            steps().brokers(), List.of(place), Duration.ofMinutes(1), (n, left, copied) -> {});
     assertThat(placed.run(queries)).isInstanceOf(Verdict.NotYet.class);
 
     kafka.disks.get("1/data/2").isOffline = true;

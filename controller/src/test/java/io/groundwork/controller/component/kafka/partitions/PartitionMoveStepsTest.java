@@ -79,7 +79,7 @@ class PartitionMoveStepsTest {
   @Test
   void aFailedQueryDoesNotComplete() {
     answer = new Answer.Failure("timed out", false);
-    Gate located = reassignmentGates.locationGate(layouts::add);
+    Gate located = reassignmentGates.locationGate(List.of(), layouts::add);
     assertThat(located.check(nodeQueries)).isEqualTo(new Verdict.NotYet("timed out"));
     assertThat(layouts).isEmpty();
   }
