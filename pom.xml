@@ -48,7 +48,6 @@
     <it.groups>main-job</it.groups>
     <it.excludedGroups/>
 
-    <failsafe.version>3.3.2</failsafe.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
 
     <junit.version>5.14.4</junit.version>
@@ -160,11 +159,6 @@
         <groupId>com.github.freva</groupId>
         <artifactId>ascii-table</artifactId>
         <version>${ascii-table.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.failsafe</groupId>
-        <artifactId>failsafe</artifactId>
-        <version>${failsafe.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

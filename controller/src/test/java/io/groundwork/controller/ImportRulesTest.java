@@ -96,7 +96,7 @@ class ImportRulesTest {
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                ".*[.](ComponentChecks|ReviewCheck|TakeoverChecks|GatherConditions)"));
+                ".*[.](ComponentChecks|DownloadChecks|ReviewCheck|TakeoverChecks|GatherConditions)"));
   }
 
   @Test

@@ -57,7 +57,7 @@ public interface Node extends NodeView, CommandRunner {
    */
   String change(NodeQuery query) throws IOException;
 
-  /** Fetches the bytes of a tarball from the controller, without verifying them. */
+  /** Fetches the bytes of a tarball from the controller or its URL. The caller must verify them. */
   InputStream fetch(String digest) throws IOException;
 
   /**
@@ -66,7 +66,7 @@ public interface Node extends NodeView, CommandRunner {
    */
   Staging stage(String target) throws IOException;
 
-  /** Fetches the bytes of a tarball from the controller, without verifying them. */
+  /** Fetches the bytes of a tarball from the controller or its URL. The caller must verify them. */
   @FunctionalInterface
   interface ArchiveFetcher {
 

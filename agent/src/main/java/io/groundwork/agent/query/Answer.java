@@ -25,6 +25,7 @@ public sealed interface Answer
         ConsumerGroups,
         FormerMembers,
         FormerProcesses,
+        ArchiveAnswer,
         LogDirectories {
 
   /** Text from the live system, or the proof of a change. */

@@ -17,6 +17,7 @@ public sealed interface NodeQuery
         QuotaQuery,
         TopicQuery,
         SourceQuery,
+        DownloadQuery,
         FormerMembers.Query,
         FormerProcesses.Query,
         FormerQuery,

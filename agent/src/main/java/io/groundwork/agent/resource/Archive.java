@@ -30,7 +30,7 @@ import java.util.List;
  */
 public record Archive(
     String path, String name, String algorithm, String digest, long size, int strip)
-    implements Resource {
+    implements Resource, Resource.FromArchive {
 
   /**
    * Estimated ratio of unpacked to packed size. Measured: jars are hardly compressed, a JDK to

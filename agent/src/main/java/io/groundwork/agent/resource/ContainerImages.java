@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * @param size number of bytes to send
  */
 public record ContainerImages(String name, String algorithm, String digest, long size)
-    implements Resource {
+    implements Resource, Resource.FromArchive {
   private static final String RECORDS = "images";
   private static final String FILE = "images.tar";
   private static final int MOST = 1 << 20;

@@ -1,10 +1,10 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.archive.Digests;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Counts and digests the bytes of a tarball while they are read, and verifies them at the end. */
@@ -17,14 +17,9 @@ final class DigestStream extends FilterInputStream {
     super(in);
     this.archive = archive;
     try {
-      digest =
-          switch (archive.algorithm()) {
-            case "sha512" -> MessageDigest.getInstance("SHA-512");
-            case "sha256" -> MessageDigest.getInstance("SHA-256");
-            default -> throw new IOException("unsupported digest type: " + archive.algorithm());
-          };
-    } catch (NoSuchAlgorithmException e) {
-      throw new IOException("this Java runtime does not support " + archive.algorithm(), e);
+      digest = Digests.start(archive.algorithm());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

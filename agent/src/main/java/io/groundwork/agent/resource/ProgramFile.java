@@ -30,7 +30,7 @@ public record ProgramFile(
     String algorithm,
     String digest,
     long size)
-    implements Resource {
+    implements Resource, Resource.FromArchive {
 
   @Override
   public String id() {

@@ -167,6 +167,19 @@ public sealed interface Resource
   /** Removes the drift, atomically if possible. */
   void apply(Node node, Drift drift) throws IOException;
 
+  /** A resource whose content is fetched with {@link Node#fetch} when it is applied. */
+  interface FromArchive {
+
+    /** Returns the file name of the archive, for messages. */
+    String name();
+
+    /** Returns the digest of the archive in lower-case hex. */
+    String digest();
+
+    /** Returns the size of the archive in bytes. */
+    long size();
+  }
+
   /**
    * A resource that can only be applied with short-lived credentials from another host. They are
    * requested right before, and only if there is drift.

@@ -1,5 +1,6 @@
 package io.groundwork.agent.server;
 
+import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
@@ -31,6 +32,7 @@ public final class Server {
   private final FrameReader<Request> reader;
   private final FrameWriter<Reply> writer;
   private final IncomingArchives incomingArchives;
+  private final HostDownloader downloader;
   private final QueryHandler queryHandler;
   private final NodeLock lock;
   private final RunHistory runHistory;
@@ -49,8 +51,9 @@ public final class Server {
       long silenceMillis) {
     this.reader = reader;
     this.writer = writer;
-    this.incomingArchives = new IncomingArchives(writer);
-    this.queryHandler = new QueryHandler(agentDirectory.probe());
+    this.downloader = new HostDownloader(agentDirectory.path());
+    this.incomingArchives = new IncomingArchives(writer, downloader);
+    this.queryHandler = new QueryHandler(agentDirectory.probe(), downloader);
     this.lock = new NodeLock(agentDirectory.lock());
     this.runHistory = new RunHistory(agentDirectory.runs());
     this.requestHandler =
@@ -94,6 +97,8 @@ public final class Server {
       incomingArchives.completeTransfer(frame.id());
     } else if (request instanceof Request.TransferFailed transferFailed) {
       incomingArchives.failTransfer(frame.id(), transferFailed.why());
+    } else if (request instanceof Request.Download asked) {
+      incomingArchives.download(frame.id(), asked.download());
     } else if (request instanceof Request.StopApplying) {
       requestHandler.finish();
     } else if (request instanceof Request.BeginRun beginRun) {
@@ -111,6 +116,7 @@ public final class Server {
   private void end(String why) {
     requestHandler.finish();
     incomingArchives.fail(why);
+    downloader.close();
     applyExecutor.shutdown();
     try {
       finishStep();

@@ -86,6 +86,9 @@ public sealed interface Reply {
    */
   record Credit(int bytes) implements Reply {}
 
+  /** Reports how many bytes of the archive with this digest the node has downloaded itself. */
+  record Downloaded(String digest, long bytes) implements Reply {}
+
   /** Cancels the transfer with the id of the frame. */
   record CancelTransfer() implements Reply {}
 

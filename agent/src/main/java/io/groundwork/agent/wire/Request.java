@@ -3,6 +3,7 @@ package io.groundwork.agent.wire;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
+import io.groundwork.agent.download.HostDownload;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Resource;
@@ -87,6 +88,9 @@ public sealed interface Request {
 
   /** The transfer with the id of the frame is complete. */
   record TransferComplete() implements Request {}
+
+  /** Replaces the transfer with the id of the frame: the node downloads the archive itself. */
+  record Download(HostDownload download) implements Request {}
 
   /** The transfer with the id of the frame has failed. */
   record TransferFailed(String why) implements Request {}

@@ -1,5 +1,6 @@
 package io.groundwork.controller.archive;
 
+import io.groundwork.agent.download.ArchiveUrl;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.LocalPaths;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Finds an archive and the digest that it must have. */
@@ -32,19 +32,18 @@ final class ArchiveLocator {
   }
 
   LocatedArchive find(ArchiveSpec spec) throws InterruptedException {
-    String location = spec.location();
-    String scheme =
-        location.substring(0, Math.max(0, location.indexOf(':'))).toLowerCase(Locale.ROOT);
-    if (scheme.equals("http") || scheme.equals("https")) {
-      return remote(spec, uri(location));
+    if (spec.isRemote()) {
+      ExpectedDigest digest = digestOfUrl(spec, downloads, downloads::digestFile);
+      return new LocatedArchive(downloads.get(spec.url(), digest), true, digest);
     }
-    return local(spec, scheme.equals("file") ? path(uri(location)) : path(location));
+    boolean isUrl = spec.location().regionMatches(true, 0, "file:", 0, 5);
+    return local(spec, isUrl ? path(URI.create(spec.url().url())) : path(spec.shown()));
   }
 
   private LocatedArchive local(ArchiveSpec spec, Path file) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new InvalidInputException(
-          spec.location(),
+          spec.shown(),
           Files.exists(file) ? file + " is not a readable file" : file + " does not exist",
           "Copy the file there, or set " + spec.setting() + ".");
     }
@@ -52,17 +51,20 @@ final class ArchiveLocator {
     return new LocatedArchive(file, false, given.isPresent() ? given.get() : beside(spec, file));
   }
 
-  private LocatedArchive remote(ArchiveSpec spec, URI uri) throws InterruptedException {
+  /** Returns the digest from the inventory, or the one that is published next to the URL. */
+  static ExpectedDigest digestOfUrl(
+      ArchiveSpec spec, DownloadCache downloads, DownloadCache.DigestSource source)
+      throws InterruptedException {
+    ArchiveUrl url = spec.url();
     Optional<ExpectedDigest> given = given(spec);
-    if (given.isEmpty() && !"https".equals(uri.getScheme())) {
-      throw new InvalidInputException(
-          spec.location(),
-          "a digest that is downloaded over http cannot be trusted",
-          howToGive(spec));
+    if (given.isPresent()) {
+      return given.get();
     }
-    ExpectedDigest digest =
-        given.isPresent() ? given.get() : downloads.digestOf(uri, () -> unknown(spec));
-    return new LocatedArchive(downloads.get(uri, digest), true, digest);
+    if (!url.url().regionMatches(true, 0, "https:", 0, 6)) {
+      throw new InvalidInputException(
+          spec.shown(), "a digest that is downloaded over http cannot be trusted", howToGive(spec));
+    }
+    return downloads.digestOf(url, source).orElseThrow(() -> unknown(spec));
   }
 
   private static Optional<ExpectedDigest> given(ArchiveSpec spec) {
@@ -88,7 +90,7 @@ final class ArchiveLocator {
         }
       } catch (IOException e) {
         throw new InvalidInputException(
-            spec.location(), other + " cannot be read: " + e.getMessage(), howToGive(spec));
+            spec.shown(), other + " cannot be read: " + e.getMessage(), howToGive(spec));
       }
     }
     throw unknown(spec);
@@ -96,7 +98,7 @@ final class ArchiveLocator {
 
   private static InvalidInputException unknown(ArchiveSpec spec) {
     return new InvalidInputException(
-        spec.location(),
+        spec.shown(),
         "no digest found, neither in the inventory nor in a .sha512 or .sha256 file next to it",
         howToGive(spec));
   }
@@ -122,22 +124,6 @@ final class ArchiveLocator {
     } catch (IllegalArgumentException e) {
       throw new InvalidInputException(
           uri.toString(), "not a valid file: URL: " + e.getMessage(), "Write it as file:///PATH.");
-    }
-  }
-
-  private static URI uri(String location) {
-    try {
-      URI uri = URI.create(location);
-      if (uri.getRawUserInfo() != null) {
-        throw new InvalidInputException(
-            location.replace(uri.getRawUserInfo(), "***"),
-            "a URL must not contain a password, because it appears in logs",
-            "Download the archive manually, and set its path.");
-      }
-      return uri;
-    } catch (IllegalArgumentException e) {
-      throw new InvalidInputException(
-          location, "not a valid URL: " + e.getMessage(), "Set a valid URL.");
     }
   }
 }

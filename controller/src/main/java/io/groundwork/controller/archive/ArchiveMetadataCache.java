@@ -1,7 +1,9 @@
 package io.groundwork.controller.archive;
 
+import io.groundwork.agent.platform.ProgramRequirements;
+import io.groundwork.agent.query.ArchiveAnswer;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.controller.component.HexDigest;
-import io.groundwork.controller.platform.ProgramRequirements;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.stream.Collectors;
  */
 final class ArchiveMetadataCache {
   private static final String RELEASE = "release.";
+  private static final String NUMBER = "[0-9]{1,18}";
 
   /** Is raised when more is read from archives, so that earlier entries are not used. */
   private static final String FORMAT = "2";
@@ -42,25 +46,48 @@ final class ArchiveMetadataCache {
 
   /** Returns the entry of a file, or empty if there is none or the file has changed since. */
   Optional<Entry> get(Path file, ExpectedDigest.Kind kind, FileStamp now) {
+    return load(place(file, kind))
+        .filter(known -> now.text().equals(known.getProperty("fingerprint")))
+        .flatMap(ArchiveMetadataCache::entry);
+  }
+
+  /** Returns what a host has read from the archive with this digest, or empty if none has. */
+  Optional<ArchiveAnswer.Verified> get(ExpectedDigest digest, ArchiveInfo.Content content) {
+    Properties known = load(place(digest, content)).orElseGet(Properties::new);
+    String size = known.getProperty("size", "");
+    return entry(known)
+        .filter(entry -> size.matches(NUMBER))
+        .map(entry -> new ArchiveAnswer.Verified(Long.parseLong(size), entry.archiveInfo()));
+  }
+
+  private static Optional<Properties> load(Path place) {
     Properties known = new Properties();
-    try (Reader in = Files.newBufferedReader(place(file, kind), StandardCharsets.UTF_8)) {
+    try (Reader in = Files.newBufferedReader(place, StandardCharsets.UTF_8)) {
       known.load(in);
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty(); // The entry is missing or incomplete, so the archive is read again.
     }
-    if (!now.text().equals(known.getProperty("fingerprint"))
-        || !FORMAT.equals(known.getProperty("format"))) {
-      return Optional.empty();
-    }
-    return entry(known);
+    return Optional.of(known).filter(each -> FORMAT.equals(each.getProperty("format")));
   }
 
   /** Stores an entry. If this fails, the next run only takes longer. */
   void put(Path file, ExpectedDigest.Kind kind, FileStamp now, Entry entry) throws IOException {
     Properties known = new Properties();
-    known.setProperty("format", FORMAT);
     known.setProperty("file", file.toString());
     known.setProperty("fingerprint", now.text());
+    store(place(file, kind), known, entry);
+  }
+
+  /** Stores what a host has read. It stays true, because the digest determines the content. */
+  void put(ExpectedDigest digest, ArchiveInfo.Content content, ArchiveAnswer.Verified archive)
+      throws IOException {
+    Properties known = new Properties();
+    known.setProperty("size", String.valueOf(archive.size()));
+    store(place(digest, content), known, new Entry(digest.hex(), archive.info()));
+  }
+
+  private void store(Path place, Properties known, Entry entry) throws IOException {
+    known.setProperty("format", FORMAT);
     known.setProperty("digest", entry.digest());
     known.setProperty("top", entry.archiveInfo().topDirectory());
     known.setProperty("unpacked", String.valueOf(entry.archiveInfo().unpackedBytes()));
@@ -75,14 +102,14 @@ final class ArchiveMetadataCache {
     try (Writer out = Files.newBufferedWriter(temporary, StandardCharsets.UTF_8)) {
       known.store(out, null);
     }
-    Files.move(temporary, place(file, kind), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(temporary, place, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static Optional<Entry> entry(Properties known) {
     String digest = known.getProperty("digest", "");
     String unpacked = known.getProperty("unpacked", "");
     String programs = known.getProperty("programs");
-    if (programs == null || digest.isEmpty() || !unpacked.matches("[0-9]{1,18}")) {
+    if (programs == null || digest.isEmpty() || !unpacked.matches(NUMBER)) {
       return Optional.empty();
     }
     Map<String, String> release = new TreeMap<>();
@@ -98,6 +125,10 @@ final class ArchiveMetadataCache {
             release,
             programs.lines().map(ProgramRequirements::parse).toList());
     return Optional.of(new Entry(digest, archiveInfo));
+  }
+
+  private Path place(ExpectedDigest digest, ArchiveInfo.Content content) {
+    return directory.resolve(digest.hex() + "." + content.name().toLowerCase(Locale.ROOT));
   }
 
   private Path place(Path file, ExpectedDigest.Kind kind) {

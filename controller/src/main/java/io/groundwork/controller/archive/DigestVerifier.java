@@ -1,5 +1,7 @@
 package io.groundwork.controller.archive;
 
+import io.groundwork.agent.resource.archive.ArchiveInfo;
+import io.groundwork.agent.resource.archive.Digests;
 import io.groundwork.agent.resource.archive.TarEntries;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.archive.ArchiveLocator.LocatedArchive;
@@ -49,13 +51,10 @@ final class DigestVerifier {
           kind.algorithm(),
           entry.digest(),
           before.size(),
-          entry.archiveInfo().unpackedBytes(),
-          entry.archiveInfo().topDirectory(),
-          entry.archiveInfo().release(),
-          entry.archiveInfo().programs());
+          entry.archiveInfo());
     } catch (IOException e) {
       throw new InvalidInputException(
-          spec.location(),
+          spec.shown(),
           "the file cannot be read: " + ResourceErrors.describe(e),
           "Check " + file + " and its permissions.");
     }
@@ -67,24 +66,23 @@ final class DigestVerifier {
     if (!digest.equals(locatedArchive.digest().hex())) {
       throw mismatch(spec, locatedArchive, digest);
     }
-    if (spec.asIs()) {
-      return new ArchiveMetadataCache.Entry(digest, ArchiveInfo.ofOtherFile(locatedArchive.file()));
-    }
     try {
-      // If the settings contain no version, it is taken from the release file.
       return new ArchiveMetadataCache.Entry(
-          digest, ArchiveInfo.of(locatedArchive.file(), spec.version() == null));
+          digest, ArchiveInfo.of(locatedArchive.file(), spec.content()));
     } catch (IOException e) {
-      throw new InvalidInputException(
-          spec.location(),
-          "the digest matches, but the file is not a complete .tar.gz archive: "
-              + TarEntries.describe(e),
-          "Set " + spec.setting() + " to the binary archive of a release.");
+      throw damaged(spec, TarEntries.describe(e));
     }
   }
 
+  static InvalidInputException damaged(ArchiveSpec spec, String why) {
+    return new InvalidInputException(
+        spec.shown(),
+        "the digest matches, but the file is not a complete .tar.gz archive: " + why,
+        "Set " + spec.setting() + " to the binary archive of a release.");
+  }
+
   static String digest(Path file, ExpectedDigest.Kind kind) throws IOException {
-    MessageDigest digest = kind.start();
+    MessageDigest digest = Digests.start(kind.algorithm());
     byte[] buffer = new byte[BUFFER];
     try (InputStream in = Files.newInputStream(file)) {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
@@ -99,7 +97,7 @@ final class DigestVerifier {
     if (locatedArchive.isDownloaded()) {
       Files.deleteIfExists(locatedArchive.file());
     }
-    return mismatch(spec.location(), locatedArchive.digest(), seen);
+    return mismatch(spec.shown(), locatedArchive.digest(), seen);
   }
 
   static InvalidInputException mismatch(String location, ExpectedDigest wanted, String seen) {

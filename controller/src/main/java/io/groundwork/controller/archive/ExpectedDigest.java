@@ -1,7 +1,5 @@
 package io.groundwork.controller.archive;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -11,29 +9,20 @@ import java.util.Optional;
  * @param hex in lower case
  */
 record ExpectedDigest(Kind kind, String hex) {
-  static final Kind SHA512 = new Kind("sha512", "SHA-512", 128);
-  static final Kind SHA256 = new Kind("sha256", "SHA-256", 64);
+  static final Kind SHA512 = new Kind("sha512", 128);
+  static final Kind SHA256 = new Kind("sha256", 64);
 
   /**
    * A digest algorithm.
    *
    * @param algorithm the name in the inventory, and the extension of digest files
-   * @param java the name in Java
    * @param digits the number of hexadecimal digits
    */
-  record Kind(String algorithm, String java, int digits) {
+  record Kind(String algorithm, int digits) {
 
     /** Reads the digest of an archive from the text of a digest file. */
     Optional<ExpectedDigest> read(String text, String name) {
       return DigestFile.read(text, name, digits).map(hex -> new ExpectedDigest(this, hex));
-    }
-
-    MessageDigest start() {
-      try {
-        return MessageDigest.getInstance(java);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("this Java runtime does not support " + java, e);
-      }
     }
   }
 

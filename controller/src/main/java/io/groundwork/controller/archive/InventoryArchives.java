@@ -1,6 +1,6 @@
 package io.groundwork.controller.archive;
 
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
+import io.groundwork.agent.download.DownloadListener;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.report.Event;
@@ -89,15 +89,15 @@ public final class InventoryArchives implements ArchiveSource {
     Map<String, ArchiveFile> all = new LinkedHashMap<>();
     List<InvalidInputException> failed = new ArrayList<>();
     for (int i = 0; i < specs.size(); i++) {
-      String location = specs.get(i).location();
+      ArchiveSpec spec = specs.get(i);
       try {
         ArchiveFile file = results.get(i).get();
-        ArchiveFile other = all.putIfAbsent(location, file);
+        ArchiveFile other = all.putIfAbsent(spec.location(), file);
         if (other != null && !other.digest().equals(file.digest())) {
-          failed.add(contradiction(location, other, file));
+          failed.add(contradiction(spec.shown(), other, file));
         }
       } catch (ExecutionException e) {
-        failed.add(asInvalidInput(location, e));
+        failed.add(asInvalidInput(spec.shown(), e));
       }
     }
     if (!failed.isEmpty()) {
@@ -106,8 +106,7 @@ public final class InventoryArchives implements ArchiveSource {
     return all;
   }
 
-  private static InvalidInputException contradiction(
-      String location, ArchiveFile a, ArchiveFile b) {
+  static InvalidInputException contradiction(String location, ArchiveFile a, ArchiveFile b) {
     return new InvalidInputException(
         location,
         "different hosts set different digests for it: " + a.digest() + " and " + b.digest(),

@@ -1,67 +1,32 @@
 package io.groundwork.controller.archive;
 
+import io.groundwork.agent.download.HttpProxy;
+import io.groundwork.agent.download.HttpRequests;
 import io.groundwork.inventory.value.AddressSyntax;
 import java.math.BigInteger;
-import java.net.InetSocketAddress;
-import java.net.PasswordAuthentication;
-import java.net.Proxy;
 import java.net.URL;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the proxy for a URL from https_proxy, http_proxy, all_proxy and no_proxy. Each may also
  * be written in capitals; lower case wins.
  */
-record ProxyVariables(Map<String, String> environment) {
-  // More lenient than URI, as other tools are: underscores in names, unescaped passwords.
-  private static final Pattern PROXY =
-      Pattern.compile(
-          "(?:(?<scheme>\\w+)://)?(?:(?<user>[^:]*)(?::(?<password>.*))?@)?"
-              + "(?<host>\\[[0-9A-Fa-f:.]+]|[\\w.-]+)(?::(?<port>\\d{1,5}))?/?");
+record ProxyVariables(Map<String, String> environment) implements HttpRequests.Proxies {
   private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):(\\d+)");
   private static final Pattern NETWORK = Pattern.compile("(.*)/(\\d{1,3})");
-  // The port that curl assumes.
-  private static final int DEFAULT_PORT = 1080;
-  private static final int HIGHEST_PORT = 65535;
-
-  /**
-   * A proxy.
-   *
-   * @param variable the one that names it
-   * @param login null if the variable has no credentials
-   */
-  record Choice(
-      String variable,
-      Proxy.Type type,
-      String host,
-      int port,
-      @Nullable PasswordAuthentication login) {
-
-    Proxy proxy() {
-      return new Proxy(type, new InetSocketAddress(host, port));
-    }
-
-    /** Names the proxy without its credentials. */
-    @Override
-    public String toString() {
-      return "the proxy " + host + ":" + port + " (" + variable + ")";
-    }
-  }
 
   /**
    * Returns the proxy for a URL; empty if there is none, or no_proxy excludes the URL.
    *
    * @throws HttpRequests.Refused if the variable cannot be used
    */
-  Optional<Choice> of(URL url) throws HttpRequests.Refused {
+  @Override
+  public Optional<HttpProxy> of(URL url) throws HttpRequests.Refused {
     Optional<String> variable =
         nameInUse(url.getProtocol() + "_proxy").or(() -> nameInUse("all_proxy"));
     return variable.isEmpty() || isExcluded(url)
@@ -110,37 +75,12 @@ record ProxyVariables(Map<String, String> environment) {
     return host.toLowerCase(Locale.ROOT).replaceAll("^\\[|]$|\\.$", "");
   }
 
-  private Choice parse(String variable) throws HttpRequests.Refused {
-    Matcher parts = PROXY.matcher(value(variable));
-    boolean valid = parts.matches();
-    int port =
-        valid && parts.group("port") != null ? Integer.parseInt(parts.group("port")) : DEFAULT_PORT;
-    if (!valid || port > HIGHEST_PORT) {
-      throw new HttpRequests.Refused(variable + " is not http://[USER:PASSWORD@]HOST:PORT");
+  private HttpProxy parse(String variable) throws HttpRequests.Refused {
+    try {
+      return HttpProxy.parse(variable, value(variable));
+    } catch (IllegalArgumentException e) {
+      throw new HttpRequests.Refused(String.valueOf(e.getMessage()));
     }
-    String scheme =
-        Optional.ofNullable(parts.group("scheme")).orElse("http").toLowerCase(Locale.ROOT);
-    PasswordAuthentication login =
-        parts.group("user") == null
-            ? null
-            : new PasswordAuthentication(
-                unescaped(parts.group("user")), unescaped(parts.group("password")).toCharArray());
-    boolean socks = List.of("socks5", "socks5h").contains(scheme);
-    if (socks ? login != null : !scheme.equals("http")) {
-      throw new HttpRequests.Refused(
-          variable
-              + " names a proxy of a kind that is not supported ("
-              + scheme
-              + (socks ? " with a password" : "")
-              + "); use one with http://");
-    }
-    return new Choice(
-        variable, socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, parts.group("host"), port, login);
-  }
-
-  private static String unescaped(@Nullable String text) {
-    String literal = text == null ? "" : text.replaceAll("%(?!\\p{XDigit}{2})", "%25");
-    return URLDecoder.decode(literal.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
   /** Returns the name of the variable as it is written, if it has a value. */

@@ -7,9 +7,11 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.review.ComponentChecks;
+import io.groundwork.controller.engine.review.DownloadChecks;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,13 +45,19 @@ public final class CheckCommand extends HostCommand {
     Preflight preflight = new Preflight(context);
     PlanContext reachable = preflight.prepareReadOnlyPlanContext(Access.READ);
     ComponentChecks checks = new ComponentChecks(context);
-    boolean fit = checks.reportMachines(reachable);
+    boolean machinesFit = checks.reportMachines(reachable);
     preflight.describeVulnerabilities(reachable);
     Checked checked =
         preflight.observeReadOnly(
-            reachable, hosts -> new Checked(hosts, checks.conditions(hosts, diskSpeed)));
-    fit &= context.report(checked.findings());
-    if (fit) {
+            reachable,
+            hosts ->
+                new Checked(
+                    hosts,
+                    Stream.concat(
+                            checks.conditions(hosts, diskSpeed).stream(),
+                            new DownloadChecks(context).all(hosts, machinesFit).stream())
+                        .toList()));
+    if (context.report(checked.findings()) && machinesFit) {
       new LiveCheckRunner(context)
           .reportKernelSettings(PhaseList.of(context, checked.hosts()), checked.hosts());
       checked.hosts().facts().keySet().forEach(context.hostOutcomes()::markComplete);

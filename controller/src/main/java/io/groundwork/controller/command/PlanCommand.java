@@ -13,6 +13,7 @@ import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PlanEffects;
 import io.groundwork.controller.engine.plan.PlanOverview;
+import io.groundwork.controller.engine.plan.PlanTransfers;
 import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
@@ -89,9 +90,11 @@ public final class PlanCommand extends HostCommand {
         .forEach((component, text) -> context.note(null, component, text));
     measured.change().stages().report();
     PlanEffects planEffects =
-        new PlanEffects(plan, context.sessionPool(), measured.bytesPerSecondByHost());
+        new PlanEffects(
+            plan, context.sessionPool(), measured.transfers(), measured.bytesPerSecondByHost());
     EventSink events = context.runInputs().events();
     new PlanOverview(plan, planEffects, RestartTimes.of(context)).report(events);
+    measured.transfers().report(context);
     for (PlanEffects.Effect effect : planEffects.effects()) {
       events.add(new Event.PlanDetail(effect.host(), effect.component(), effect.text()));
     }
@@ -113,21 +116,23 @@ public final class PlanCommand extends HostCommand {
    * @param bytesPerSecondByHost the upload speed in bytes per second, for each host that will
    *     receive an archive
    */
-  private record MeasuredPlan(InstallChange change, Map<String, Long> bytesPerSecondByHost) {}
+  private record MeasuredPlan(
+      InstallChange change, PlanTransfers transfers, Map<String, Long> bytesPerSecondByHost) {}
 
   private static MeasuredPlan look(RunContext context, ChangeReview review, PlanContext hosts) {
     InstallChange change =
         review.show(hosts, fit -> InstallChange.of(context, fit, ByteRate.DEFAULT));
-    return new MeasuredPlan(change, measureUploadSpeed(context, change.plan()));
+    PlanTransfers transfers = PlanTransfers.of(context.runInputs(), change.plan());
+    return new MeasuredPlan(change, transfers, measureUploadSpeed(context, transfers));
   }
 
   /**
    * Measures the upload speed of all receiving hosts at the same time, as uploads run in parallel,
    * too.
    */
-  private static Map<String, Long> measureUploadSpeed(RunContext context, ClusterPlan plan) {
+  private static Map<String, Long> measureUploadSpeed(RunContext context, PlanTransfers transfers) {
     Map<String, CompletableFuture<Long>> trials = new LinkedHashMap<>();
-    for (String host : PlanEffects.receivers(plan)) {
+    for (String host : transfers.receivers()) {
       trials.put(host, context.executor().start(() -> measureUploadSpeed(context, host)));
     }
     HostExecutor.awaitAll(List.copyOf(trials.values()));

@@ -1,7 +1,14 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.download.BasicLogin;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.UrlLogin;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param component the component that it belongs to
  * @param version of the component, if the settings have one; known releases have known digests
- * @param location a path, file: or https: URL, as written
+ * @param location a path, file: or https: URL, as written. It may have a password: see {@link
+ *     #shown}
  * @param host the host whose block specifies it; null if the cluster's block does
  * @param asIs whether the file is not a tarball of a release, such as a manifest
+ * @param download who downloads it, if it has a URL
  */
 public record ArchiveSpec(
     String component,
@@ -24,7 +33,20 @@ public record ArchiveSpec(
     @Nullable String sha512,
     @Nullable String sha256,
     @Nullable String host,
-    boolean asIs) {
+    boolean asIs,
+    DownloadPlace download) {
+
+  /** Describes a file that is sent from this machine. */
+  public ArchiveSpec(
+      String component,
+      @Nullable String version,
+      String location,
+      @Nullable String sha512,
+      @Nullable String sha256,
+      @Nullable String host,
+      boolean asIs) {
+    this(component, version, location, sha512, sha256, host, asIs, DownloadPlace.HERE);
+  }
 
   /** Describes a tarball, or a single program. */
   public ArchiveSpec(
@@ -35,6 +57,62 @@ public record ArchiveSpec(
       @Nullable String sha256,
       @Nullable String host) {
     this(component, version, location, sha512, sha256, host, false);
+  }
+
+  /** Returns the same file with the setting {@code download} that stands beside it. */
+  public ArchiveSpec downloadedOn(DownloadPlace place) {
+    return new ArchiveSpec(component, version, location, sha512, sha256, host, asIs, place);
+  }
+
+  /**
+   * Does the same for a file that takes its component's setting if it has a URL and none of its
+   * own.
+   */
+  public ArchiveSpec downloadedOn(@Nullable DownloadPlace own, DownloadPlace inherited) {
+    return downloadedOn(own != null ? own : isRemote() ? inherited : DownloadPlace.HERE);
+  }
+
+  /** Checks whether the location is an http: or https: URL. */
+  public boolean isRemote() {
+    return location.regionMatches(true, 0, "http:", 0, 5)
+        || location.regionMatches(true, 0, "https:", 0, 6);
+  }
+
+  /** Checks whether each host downloads the file itself. */
+  public boolean isForHosts() {
+    return download == DownloadPlace.HOSTS;
+  }
+
+  /** Returns the location without a login, for messages. */
+  public String shown() {
+    return UrlLogin.hide(location);
+  }
+
+  /**
+   * Returns the location as a URL and its login.
+   *
+   * @throws InvalidInputException if it is not a valid URL
+   */
+  public ArchiveUrl url() {
+    try {
+      URI uri = new URI(shown());
+      if (isRemote() && uri.getRawAuthority() == null) {
+        throw new URISyntaxException(shown(), "it names no server");
+      }
+    } catch (URISyntaxException e) {
+      throw new InvalidInputException(
+          shown(), "not a valid URL: " + e.getMessage(), "Set a valid URL.");
+    }
+    String login = UrlLogin.in(location);
+    return new ArchiveUrl(shown(), login == null ? null : BasicLogin.parse(login));
+  }
+
+  /** Returns what the file is expected to be. */
+  public ArchiveInfo.Content content() {
+    if (asIs) {
+      return ArchiveInfo.Content.OTHER_FILE;
+    }
+    return version == null ? ArchiveInfo.Content.UNVERSIONED_RELEASE : ArchiveInfo.Content.RELEASE;
   }
 
   /** Returns the setting that names the file, for messages. */
@@ -65,6 +143,6 @@ public record ArchiveSpec(
 
   /** Returns the same file as a setting of the cluster. */
   public ArchiveSpec shared() {
-    return new ArchiveSpec(component, version, location, sha512, sha256, null, asIs);
+    return new ArchiveSpec(component, version, location, sha512, sha256, null, asIs, download);
   }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what a component needs of one of its hosts, as the inventory says. */
 public final class HostRequirements {
@@ -19,12 +20,19 @@ public final class HostRequirements {
   private final Set<String> fixedChecks = new LinkedHashSet<>();
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final List<TakeoverTarget> takeovers = new ArrayList<>();
+  private @Nullable String proxy;
   private long heapBytes;
   private boolean needsProbe;
 
-  /** Adds a tarball that is uploaded to the host. */
+  /** Adds a tarball that the host gets. */
   public HostRequirements archive(ArchiveSpec archive) {
     archives.add(archive);
+    return this;
+  }
+
+  /** Sets the proxy for the archives that the host downloads itself, as the inventory writes it. */
+  public HostRequirements proxy(@Nullable String url) {
+    proxy = url;
     return this;
   }
 
@@ -99,6 +107,10 @@ public final class HostRequirements {
 
   public List<ArchiveSpec> archives() {
     return List.copyOf(archives);
+  }
+
+  public @Nullable String proxy() {
+    return proxy;
   }
 
   public List<RequiredPort> ports() {

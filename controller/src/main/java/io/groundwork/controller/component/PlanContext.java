@@ -1,8 +1,9 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.agent.resource.Archive;
-import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.ResultCache;
@@ -99,6 +100,19 @@ public final class PlanContext {
       Map<String, String> release,
       List<ProgramRequirements> programs) {
 
+    /** Describes a file whose digest has been verified. */
+    public ArchiveFile(String name, String algorithm, String digest, long size, ArchiveInfo info) {
+      this(
+          name,
+          algorithm,
+          digest,
+          size,
+          info.unpackedBytes(),
+          info.topDirectory(),
+          info.release(),
+          info.programs());
+    }
+
     /** Describes a file without native programs. */
     public ArchiveFile(
         String name,
@@ -112,13 +126,13 @@ public final class PlanContext {
     }
 
     /** Value of {@code top} if the file is not a tarball. */
-    public static final String PROGRAM = "a single program";
+    public static final String PROGRAM = ArchiveInfo.PROGRAM;
 
     /** Key in {@code release} of the names of images, separated by spaces. */
-    public static final String IMAGES = "images";
+    public static final String IMAGES = ArchiveInfo.IMAGES;
 
     /** Key in {@code release} of the version of the ZooKeeper in Kafka's tarball. */
-    public static final String ZOOKEEPER = "zookeeper";
+    public static final String ZOOKEEPER = ArchiveInfo.ZOOKEEPER;
 
     /** Returns the complete names of the images in the file; empty if they are unknown. */
     public List<String> images() {

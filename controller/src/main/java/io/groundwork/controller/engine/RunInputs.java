@@ -1,11 +1,16 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.download.HostDownload;
+import io.groundwork.controller.archive.HostArchives;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.HostDownloads;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.session.Connector;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +23,7 @@ import java.util.function.Function;
  * @param archiveResolver returns the archives that settings name, by their location as written in
  *     the inventory; throws a {@link RunAbortedException} if one is missing or does not match its
  *     digest, after reporting it
+ * @param hostArchives describes the archives that only the hosts download
  * @param ticker the clock of all waiting for gates
  * @param runInfo id, user and command of the run
  */
@@ -27,18 +33,48 @@ public record RunInputs(
     Playbook playbook,
     Connector connector,
     Function<List<ArchiveSpec>, Map<String, ArchiveFile>> archiveResolver,
+    HostArchives hostArchives,
     Ticker ticker,
     EventSink events,
     RunInfo runInfo) {
 
+  /** Returns what a host of the inventory downloads itself. */
+  public HostDownloads downloads(Host host) {
+    return HostDownloads.of(inventory, components.values(), host);
+  }
+
+  /** Returns the same by digest, for a host of a plan. */
+  public Map<String, HostDownload> downloads(PlanContext planContext, String host) {
+    Host known = planContext.inventory().hosts().get(host);
+    return known == null
+        ? Map.of()
+        : withInventory(planContext.inventory()).downloads(known).byDigest(planContext.archives());
+  }
+
   RunInputs withConnector(Connector other) {
     return new RunInputs(
-        inventory, components, playbook, other, archiveResolver, ticker, events, runInfo);
+        inventory,
+        components,
+        playbook,
+        other,
+        archiveResolver,
+        hostArchives,
+        ticker,
+        events,
+        runInfo);
   }
 
   /** Returns the same inputs with another inventory. */
   public RunInputs withInventory(Inventory other) {
     return new RunInputs(
-        other, components, playbook, connector, archiveResolver, ticker, events, runInfo);
+        other,
+        components,
+        playbook,
+        connector,
+        archiveResolver,
+        hostArchives,
+        ticker,
+        events,
+        runInfo);
   }
 }

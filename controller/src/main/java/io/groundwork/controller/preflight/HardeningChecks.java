@@ -1,10 +1,10 @@
 package io.groundwork.controller.preflight;
 
 import io.groundwork.agent.condition.Condition.Hardening;
+import io.groundwork.agent.platform.Fapolicyd;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberComponent;
-import io.groundwork.controller.platform.Fapolicyd;
 import io.groundwork.inventory.Host;
 
 /** Warns of security settings that block the installed programs or record secrets. */

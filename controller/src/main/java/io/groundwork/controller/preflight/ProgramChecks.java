@@ -1,15 +1,15 @@
 package io.groundwork.controller.preflight;
 
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.platform.Platform;
+import io.groundwork.agent.platform.ProgramRequirements;
+import io.groundwork.agent.platform.ProgramRequirements.Mismatch;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.platform.Platform;
-import io.groundwork.controller.platform.ProgramRequirements;
-import io.groundwork.controller.platform.ProgramRequirements.Mismatch;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.HashSet;

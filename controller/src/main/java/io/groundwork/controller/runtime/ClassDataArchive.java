@@ -34,9 +34,10 @@ final class ClassDataArchive {
           "-XX:ArchiveRelocationMode=0",
           // Most agents live for a second, of which compiling took a quarter without paying off.
           "-XX:CompileThresholdScaling=20",
-          // Digests compile early: their fast code is used only by optimized callers.
+          // Digests and ciphers compile early: their fast code is used only by optimized callers.
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01",
+          "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
           // Java 17 would generate a class for each accessor that is called 15 times.
           "-Dsun.reflect.inflationThreshold=1000",
           "-Xms24m",

@@ -1,13 +1,13 @@
 package io.groundwork.controller.runtime;
 
+import io.groundwork.agent.platform.JdkPrograms;
+import io.groundwork.agent.platform.Platform;
+import io.groundwork.agent.platform.ProgramRequirements;
+import io.groundwork.agent.platform.ProgramRequirements.Mismatch;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.agent.AgentComponent;
 import io.groundwork.controller.component.jdk.HostJdk;
-import io.groundwork.controller.platform.JdkPrograms;
-import io.groundwork.controller.platform.Platform;
-import io.groundwork.controller.platform.ProgramRequirements;
-import io.groundwork.controller.platform.ProgramRequirements.Mismatch;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;

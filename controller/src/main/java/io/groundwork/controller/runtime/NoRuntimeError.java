@@ -1,8 +1,8 @@
 package io.groundwork.controller.runtime;
 
+import io.groundwork.agent.platform.Platform;
+import io.groundwork.agent.platform.ProgramRequirements.Mismatch;
 import io.groundwork.controller.component.jdk.Temurin;
-import io.groundwork.controller.platform.Platform;
-import io.groundwork.controller.platform.ProgramRequirements.Mismatch;
 import io.groundwork.controller.session.SessionException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.runtime;
 
-import io.groundwork.controller.platform.JdkPrograms;
-import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.agent.platform.JdkPrograms;
+import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -25,7 +25,7 @@ import org.apache.commons.compress.compressors.gzip.GzipParameters;
 /** Builds a runtime: first the image with the agent, and later the probe for that image. */
 final class RuntimeBuilder {
   /** Must be increased whenever the build steps change, so that old bundles are not reused. */
-  static final int RECIPE = 4;
+  static final int RECIPE = 5;
 
   private final RuntimeJdk jdk;
   private final Path programs;

@@ -1,6 +1,6 @@
 package io.groundwork.controller.runtime;
 
-import io.groundwork.controller.platform.Platform;
+import io.groundwork.agent.platform.Platform;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;

@@ -160,6 +160,8 @@ final class AgentConnection implements AutoCloseable {
       archiveUploads.start(frame.id(), fetch.digest());
     } else if (reply instanceof Reply.Credit credit) {
       archiveUploads.credit(frame.id(), credit.bytes());
+    } else if (reply instanceof Reply.Downloaded progress) {
+      archiveUploads.downloaded(progress);
     } else if (reply instanceof Reply.CancelTransfer) {
       archiveUploads.stop(frame.id());
     } else if (reply instanceof Reply.Ended) {

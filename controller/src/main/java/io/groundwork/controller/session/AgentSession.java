@@ -19,6 +19,7 @@ import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A session with a running agent, over its streams. */
@@ -64,6 +65,7 @@ public final class AgentSession implements Session {
    * @param channel the agent's streams; closed with the session, or if this method fails
    * @param digest the expected digest of the agent
    * @param deliverProbe uploads the probe to the node; called at most once, when needed
+   * @param probeBytes returns the size of that upload
    * @throws SessionException if the agent sends no hello, or has another digest
    */
   public static AgentSession open(
@@ -71,7 +73,8 @@ public final class AgentSession implements Session {
       AgentChannel channel,
       String digest,
       ArchiveSource archiveSource,
-      Runnable deliverProbe) {
+      Runnable deliverProbe,
+      LongSupplier probeBytes) {
     AgentConnection connection =
         new AgentConnection(host, channel, archiveSource, AgentConnection.SILENCE_MILLIS);
     try {
@@ -80,7 +83,7 @@ public final class AgentSession implements Session {
       connection.forget(greeting);
       boolean probe = requireOurs(host, first, digest).probe();
       return new AgentSession(
-          host, connection, new ProbeInstaller(connection, probe, deliverProbe));
+          host, connection, new ProbeInstaller(connection, probe, deliverProbe, probeBytes));
     } catch (SessionException e) {
       connection.close();
       throw e;
@@ -194,6 +197,11 @@ public final class AgentSession implements Session {
   @Override
   public void startProbe() {
     DaemonThreads.start("probe " + host, probeInstaller::warm);
+  }
+
+  @Override
+  public long missingProbeBytes() {
+    return probeInstaller.missingBytes();
   }
 
   @Override

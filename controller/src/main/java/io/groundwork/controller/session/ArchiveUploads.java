@@ -1,8 +1,10 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.download.HostDownload;
 import io.groundwork.agent.wire.FlowCredit;
 import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException;
+import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import io.groundwork.agent.wire.SizeLimits;
 import java.io.IOException;
@@ -13,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Uploads the archives that the agent requests. Each upload has its own thread and sends as fast as
- * the agent reads.
+ * the agent reads. For an archive that the host downloads itself, only its source is sent.
  */
 final class ArchiveUploads {
   /** The maximum number of parallel uploads. An agent unpacks one or two archives at a time. */
@@ -48,6 +50,10 @@ final class ArchiveUploads {
     }
   }
 
+  void downloaded(Reply.Downloaded progress) {
+    archiveSource.onDownloaded(progress.digest(), progress.bytes());
+  }
+
   void stop(int id) {
     FlowCredit credit = running.get(id);
     if (credit != null) {
@@ -61,7 +67,8 @@ final class ArchiveUploads {
 
   private void send(int id, String digest, FlowCredit credit) {
     try {
-      Request last = pump(id, digest, credit);
+      HostDownload download = archiveSource.download(digest);
+      Request last = download == null ? pump(id, digest, credit) : new Request.Download(download);
       running.remove(id);
       writer.send(id, last);
     } catch (IOException e) {

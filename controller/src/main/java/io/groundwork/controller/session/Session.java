@@ -66,6 +66,9 @@ public interface Session extends AutoCloseable {
   /** Starts the probe in the background, so that the first query does not have to wait for it. */
   void startProbe();
 
+  /** Returns the bytes of the probe if the node does not have it yet, and otherwise 0. */
+  long missingProbeBytes();
+
   /** Collects the symptoms that the node shows for this request. */
   Symptoms diagnose(DiagnosisRequest diagnosisRequest);
 

@@ -1,6 +1,6 @@
 package io.groundwork.controller.ssh;
 
-import io.groundwork.controller.platform.Platform;
+import io.groundwork.agent.platform.Platform;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

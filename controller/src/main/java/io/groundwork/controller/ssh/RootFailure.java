@@ -1,6 +1,6 @@
 package io.groundwork.controller.ssh;
 
-import io.groundwork.controller.platform.Fapolicyd;
+import io.groundwork.agent.platform.Fapolicyd;
 import io.groundwork.controller.session.SessionException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
+import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.download.DownloadListener;
+import io.groundwork.agent.download.DownloadRetries;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,12 @@ class DownloadCacheTest {
     server.createContext("/kafka.tgz.sha512", e -> sendText(e, digestFile));
     server.createContext("/kafka.tgz.sha256", e -> sendText(e, ""));
     server.start();
-    downloads = new DownloadCache(cache, DownloadListener.SILENT, HttpRequests.of(Map.of()), 1);
+    downloads =
+        new DownloadCache(
+            cache,
+            DownloadListener.SILENT,
+            DownloadCache.requests(Map.of()),
+            new DownloadRetries(5, 1));
   }
 
   @AfterEach
@@ -63,8 +69,8 @@ class DownloadCacheTest {
     server.stop(0);
   }
 
-  private URI uri() {
-    return URI.create("http://localhost:" + server.getAddress().getPort() + "/kafka.tgz");
+  private ArchiveUrl uri() {
+    return new ArchiveUrl("http://localhost:" + server.getAddress().getPort() + "/kafka.tgz", null);
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread serves all requests.
@@ -169,21 +175,14 @@ class DownloadCacheTest {
   @Test
   void aDownloadedDigestIsCached() throws Exception {
     digestFile = DIGEST.hex() + "  kafka.tgz\n";
-    assertThat(downloads.digestOf(uri(), DownloadCacheTest::none)).isEqualTo(DIGEST);
+    assertThat(downloads.digestOf(uri(), downloads::digestFile)).hasValue(DIGEST);
     digestFile = "";
-    assertThat(downloads.digestOf(uri(), DownloadCacheTest::none)).isEqualTo(DIGEST);
+    assertThat(downloads.digestOf(uri(), downloads::digestFile)).hasValue(DIGEST);
   }
 
   @Test
-  void aMissingDigestIsReported() {
-    InvalidInputException thrown =
-        catchThrowableOfType(
-            InvalidInputException.class, () -> downloads.digestOf(uri(), DownloadCacheTest::none));
-    assertThat(thrown.why()).isEqualTo("none");
-  }
-
-  private static InvalidInputException none() {
-    return new InvalidInputException("x", "none", "");
+  void aMissingDigestIsReported() throws Exception {
+    assertThat(downloads.digestOf(uri(), downloads::digestFile)).isEmpty();
   }
 
   private InvalidInputException failure(ExpectedDigest digest) {

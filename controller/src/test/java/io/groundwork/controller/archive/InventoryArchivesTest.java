@@ -3,8 +3,9 @@ package io.groundwork.controller.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.groundwork.agent.download.DownloadListener;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.controller.archive.ArchiveMetadataCache.FileStamp;
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
 import io.groundwork.controller.archive.InventoryArchives.UnusableArchivesException;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
@@ -166,7 +167,7 @@ class InventoryArchivesTest {
     ArchiveMetadataCache archiveMetadataCache =
         new ArchiveMetadataCache(directory.resolve("known"));
     FileStamp now = FileStamp.of(file);
-    ArchiveInfo archiveInfo = ArchiveInfo.of(file, false);
+    ArchiveInfo archiveInfo = ArchiveInfo.of(file, ArchiveInfo.Content.RELEASE);
     archiveMetadataCache.put(
         file, digest.kind(), now, new ArchiveMetadataCache.Entry(digest.hex(), archiveInfo));
     assertThat(archiveMetadataCache.get(file, digest.kind(), FileStamp.of(file)))
@@ -195,8 +196,9 @@ class InventoryArchivesTest {
   }
 
   @Test
-  void aPasswordInAUrlIsRejectedAndNotShown() {
-    Event.Failed failure = failure(kafka("https://me:hidden@example.org/k.tgz", null, null));
+  void aPasswordInAUrlIsNotShown() {
+    Event.Failed failure = failure(kafka("http://me:hidden@mirror.invalid/k.tgz", null, null));
+    assertThat(failure.what()).isEqualTo("http://mirror.invalid/k.tgz");
     assertThat(failure.what() + failure.why() + failure.nextStep()).doesNotContain("hidden");
   }
 }

@@ -17,6 +17,7 @@ final class LoopbackProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> logins = new CopyOnWriteArrayList<>();
+  private final List<String> heads = new CopyOnWriteArrayList<>();
   private final String login;
   private final int target;
 
@@ -35,6 +36,11 @@ final class LoopbackProxy implements AutoCloseable {
     return logins;
   }
 
+  /** Returns the head of each request. */
+  List<String> heads() {
+    return heads;
+  }
+
   private Void accept() throws IOException {
     while (true) {
       Socket client = server.accept();
@@ -45,6 +51,7 @@ final class LoopbackProxy implements AutoCloseable {
   private Void serve(Socket client) throws IOException {
     try (client) {
       String head = head(client.getInputStream());
+      heads.add(head);
       String[] basic = head.split("(?i)Proxy-Authorization: Basic ", -1);
       String given =
           basic.length < 2

@@ -6,11 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
+import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.download.BasicLogin;
+import io.groundwork.agent.download.DownloadListener;
+import io.groundwork.agent.download.DownloadRetries;
+import io.groundwork.agent.download.HostDownloader;
+import io.groundwork.agent.download.HttpProxy;
+import io.groundwork.agent.download.HttpRequests;
+import io.groundwork.agent.download.SystemAuthorities;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.handler.DownloadQueries;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -160,6 +171,40 @@ class ProxiedDownloadTest {
         .hasMessageContaining("a redirect to http://127.0.0.1:1/b");
   }
 
+  @Test
+  void aHostUsesItsProxyAndTrustsOnlyItsOwnAuthorities() throws Exception {
+    Answer.Failure untrusted = (Answer.Failure) firstByteOnHost(List.of(otherAuthority()));
+    assertThat(untrusted.reason())
+        .contains("(baseline.proxy)", "the host does not trust", "update-ca-certificates");
+    assertThat(((Answer.Failure) firstByteOnHost(List.of())).reason())
+        .endsWith("install the package ca-certificates");
+
+    assertThat(firstByteOnHost(bundles)).isEqualTo(new Answer.Text(""));
+    assertThat(proxy.logins()).containsOnly("ops:p@ss mirror.invalid:443");
+    assertThat(proxy.heads())
+        .as("the proxy sees no login of the mirror")
+        .noneMatch(head -> head.contains("\nAuthorization"));
+  }
+
+  /** Returns a file with one of Java's authorities. */
+  private Path otherAuthority() throws Exception {
+    TrustManagerFactory java = TrustManagerFactory.getInstance("PKIX");
+    java.init((KeyStore) null);
+    byte[] first =
+        ((X509TrustManager) java.getTrustManagers()[0]).getAcceptedIssuers()[0].getEncoded();
+    return Files.writeString(
+        cache.resolve("other.pem"), pem(Base64.getMimeEncoder().encodeToString(first)));
+  }
+
+  private Answer firstByteOnHost(List<Path> authorities) {
+    return new DownloadQueries(new HostDownloader(cache, authorities, new DownloadRetries(1, 1)))
+        .answer(
+            new DownloadQuery.FirstByte(
+                new ArchiveUrl("https://mirror.invalid/a", new BasicLogin("ci", "hunter2")),
+                HttpProxy.parse("baseline.proxy", proxy("ops:p%40ss@")),
+                (long) BYTES.length));
+  }
+
   private String proxy(String login) {
     return "http://" + login + "127.0.0.1:" + proxy.port();
   }
@@ -170,10 +215,11 @@ class ProxiedDownloadTest {
 
   private void assertDownloads(String url, Map<String, String> variables) throws Exception {
     HttpRequests requests =
-        new HttpRequests(new ProxyVariables(variables), new SystemAuthorities(variables, bundles));
+        new HttpRequests(
+            new ProxyVariables(variables), new SystemAuthorities(variables, bundles, true));
     Path file =
-        new DownloadCache(cache, DownloadListener.SILENT, requests, 1)
-            .get(URI.create(url), ExpectedDigest.sha512(SampleTarball.sha512(BYTES)));
+        new DownloadCache(cache, DownloadListener.SILENT, requests, new DownloadRetries(5, 1))
+            .get(new ArchiveUrl(url, null), ExpectedDigest.sha512(SampleTarball.sha512(BYTES)));
     assertThat(file).hasBinaryContent(BYTES);
   }
 }

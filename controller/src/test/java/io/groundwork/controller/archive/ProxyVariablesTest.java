@@ -3,6 +3,7 @@ package io.groundwork.controller.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.download.HttpProxy;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Map;
@@ -57,8 +58,8 @@ class ProxyVariablesTest {
             .orElseThrow()
             .login();
 
-    assertThat(login.getUserName()).isEqualTo("corp\\ops");
-    assertThat(new String(login.getPassword())).isEqualTo("a+b@c@d%");
+    assertThat(login.user()).isEqualTo("corp\\ops");
+    assertThat(login.password()).isEqualTo("a+b@c@d%");
   }
 
   @ParameterizedTest
@@ -69,7 +70,7 @@ class ProxyVariablesTest {
         .hasMessageNotContaining("secret");
   }
 
-  private static Optional<ProxyVariables.Choice> choice(Map<String, String> variables, String url)
+  private static Optional<HttpProxy> choice(Map<String, String> variables, String url)
       throws IOException {
     return new ProxyVariables(variables).of(new URL(url));
   }

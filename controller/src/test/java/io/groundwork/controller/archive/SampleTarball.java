@@ -15,7 +15,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Creates small tarballs in memory. */
-final class SampleTarball {
+public final class SampleTarball {
   private final Map<String, byte[]> files = new LinkedHashMap<>();
 
   SampleTarball file(String path, String text) {
@@ -31,19 +31,19 @@ final class SampleTarball {
     return this;
   }
 
-  static SampleTarball jdk() {
+  public static SampleTarball jdk() {
     return new SampleTarball()
         .file("jdk-17.0.12+7/bin/java", "#!")
         .file("jdk-17.0.12+7/release", "JAVA_VERSION=\"17.0.12\"\nOS_ARCH=\"x86_64\"\n");
   }
 
-  static SampleTarball kafka() {
+  public static SampleTarball kafka() {
     return new SampleTarball()
         .file("kafka_2.13-3.9.1/LICENSE", "x")
         .randomFile("kafka_2.13-3.9.1/a", 300_000);
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes))) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -59,7 +59,7 @@ final class SampleTarball {
     return bytes.toByteArray();
   }
 
-  static String sha512(byte[] bytes) {
+  public static String sha512(byte[] bytes) {
     return hex("SHA-512", bytes);
   }
 

@@ -64,6 +64,7 @@ public final class FakeSession implements Session {
         throw new AssertionError("unexpected query: " + query);
       };
 
+  public long missingProbeBytes;
   long clockOffset;
   volatile boolean finishing;
   private Consumer<SessionException> onLoss = exception -> {};
@@ -220,6 +221,11 @@ public final class FakeSession implements Session {
   @Override
   public void startProbe() {
     journal.add(name + " start probe");
+  }
+
+  @Override
+  public long missingProbeBytes() {
+    return missingProbeBytes;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.archive.HostArchives;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -55,6 +56,9 @@ public final class RunScenario {
 
   /** Values for the inventory of the fake hosts, by their path. */
   public final Map<String, String> edits = new LinkedHashMap<>();
+
+  /** Where descriptions of archives are kept. Only inventories with download: hosts use it. */
+  public Path cache = Path.of("target", "scenario-cache");
 
   public List<String> limit = List.of();
   public List<String> only = List.of();
@@ -171,6 +175,7 @@ public final class RunScenario {
         cluster == null ? playbook(components.keySet()) : sitePlaybook(registered.keySet()),
         host -> nodes.get(host.name()).open(),
         specs -> cluster == null ? Map.of() : cluster.archives(),
+        new HostArchives(cache),
         ticker,
         event -> {
           events.add(event);

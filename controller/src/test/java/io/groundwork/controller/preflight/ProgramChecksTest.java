@@ -3,13 +3,13 @@ package io.groundwork.controller.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.condition.Condition.Libraries;
+import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.platform.ProgramRequirements;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,14 +3,14 @@ package io.groundwork.controller.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.groundwork.agent.platform.Platform;
+import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.agent.AgentComponent;
 import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.fixture.HostsYaml;
-import io.groundwork.controller.platform.Platform;
-import io.groundwork.controller.platform.ProgramRequirements;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import io.groundwork.inventory.Host;

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
+import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.download.BasicLogin;
+import io.groundwork.agent.download.HostDownload;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.archive.LoopbackMirror;
+import io.groundwork.controller.archive.SampleTarball;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,7 +53,12 @@ class AgentSessionTest {
     AgentChannel channel = PipedAgent.start(temp.resolve("home"), fault);
     Session session =
         AgentSession.open(
-            "node1", channel, digest, AgentSessionTest::tarball, deliveries::incrementAndGet);
+            "node1",
+            channel,
+            digest,
+            AgentSessionTest::tarball,
+            deliveries::incrementAndGet,
+            () -> 0);
     sessions.add(session);
     return session;
   }
@@ -80,6 +91,44 @@ class AgentSessionTest {
   void anArchiveThatTheControllerCannotReadIsAnErrorWithItsCause() throws IOException {
     assertThat(fetched(open(in -> in), "other"))
         .isEqualTo("failed: the archive cannot be read on your machine:  no tarball other");
+  }
+
+  @Test
+  void anArchiveWithASourceIsDownloadedByTheHost() throws IOException {
+    byte[] bytes = new byte[3 << 20];
+    String digest = SampleTarball.sha512(bytes);
+    List<Long> progress = new CopyOnWriteArrayList<>();
+    try (LoopbackMirror mirror = new LoopbackMirror()) {
+      ArchiveUrl url = new ArchiveUrl(mirror.url("/a.tgz"), new BasicLogin("ci", "hunter2"));
+      ArchiveSource source =
+          new ArchiveSource() {
+            @Override
+            public InputStream open(String asked) throws IOException {
+              throw new IOException("nothing is to be sent");
+            }
+
+            @Override
+            public HostDownload download(String asked) {
+              return new HostDownload(url, null, "sha512", asked, (long) bytes.length);
+            }
+
+            @Override
+            public void onDownloaded(String asked, long got) {
+              progress.add(got);
+            }
+          };
+      AgentChannel channel = PipedAgent.start(temp.resolve("home"), in -> in);
+      Session session =
+          AgentSession.open("node1", channel, PipedAgent.DIGEST, source, () -> {}, () -> 0);
+      sessions.add(session);
+
+      assertThat(fetched(session, digest))
+          .isEqualTo("failed: " + url + ": the server responded with 404 Not Found");
+      mirror.files.put("/a.tgz", bytes);
+      assertThat(fetched(session, digest)).isEqualTo(bytes.length + " bytes");
+      assertThat(progress).isSorted().endsWith((long) bytes.length);
+      assertThat(mirror.requests).containsOnly("/a.tgz ci:hunter2");
+    }
   }
 
   @Test

@@ -36,7 +36,8 @@ class ForkedAgentTest {
             digest -> {
               throw new IOException("no tarballs here");
             },
-            () -> {});
+            () -> {},
+            () -> 0);
     sessions.add(session);
     return session;
   }

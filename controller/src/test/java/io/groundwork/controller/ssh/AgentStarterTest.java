@@ -2,7 +2,7 @@ package io.groundwork.controller.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.platform.Platform;
+import io.groundwork.agent.platform.Platform;
 import io.groundwork.controller.runtime.AgentRuntime;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import io.groundwork.controller.runtime.RuntimeProvider;

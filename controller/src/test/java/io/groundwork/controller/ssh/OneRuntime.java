@@ -1,6 +1,6 @@
 package io.groundwork.controller.ssh;
 
-import io.groundwork.controller.platform.Platform;
+import io.groundwork.agent.platform.Platform;
 import io.groundwork.controller.runtime.AgentRuntime;
 import io.groundwork.controller.runtime.RuntimeProvider;
 import io.groundwork.inventory.Host;

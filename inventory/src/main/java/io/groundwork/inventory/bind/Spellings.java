@@ -1,9 +1,11 @@
 package io.groundwork.inventory.bind;
 
+import io.groundwork.inventory.Secret;
 import io.groundwork.inventory.bind.SettingsRecordType.SettingField;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.value.DigestText;
+import io.groundwork.inventory.value.UrlLogin;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,30 @@ final class Spellings {
       case SHA256 -> digest(node, field.key(), 64);
       case DIRECTORY -> text.replaceAll("/{2,}", "/").replaceFirst("(?<=.)/\\z", "");
       case PROPERTIES -> property(node);
-      case SECONDS, PLAIN -> text;
+      case SECONDS -> text;
+      case PLAIN -> plain(field.key(), node);
     };
+  }
+
+  /** Keeps the password in the URL of an archive or a proxy out of all output. */
+  private String plain(String key, YamlScalar node) {
+    String login =
+        switch (key) {
+          case "archive", "file", "source" -> UrlLogin.in(node.text());
+          case "proxy" -> UrlLogin.inProxy(node.text());
+          default -> null;
+        };
+    if (login != null && !login.isEmpty()) {
+      problems.secret(new Secret(UrlLogin.secretOf(login)));
+      // A playbook's source cannot be filled in.
+      if (!node.isInterpolated() && !key.equals("source")) {
+        problems.warning(
+            node.location(),
+            "the password in " + key + " is in plain text in this file",
+            "write ${env:NAME} or ${file:PATH} in its place, and the URL in quotes");
+      }
+    }
+    return node.text();
   }
 
   private @Nullable String digest(YamlScalar node, String key, int digits) {

@@ -1,11 +1,13 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
 import io.groundwork.agent.former.FormerQueries;
 import io.groundwork.agent.guard.Confirmation;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DownloadQuery;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
@@ -44,7 +46,7 @@ public final class QueryHandler implements AutoCloseable {
   /**
    * @param probe directory of the probe's program
    */
-  public QueryHandler(Path probe) {
+  public QueryHandler(Path probe, HostDownloader downloader) {
     this.probe = new ProbeProcess(probe);
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
@@ -81,6 +83,7 @@ public final class QueryHandler implements AutoCloseable {
         SourceQuery.PackageTrial.class,
         q -> new TrialInstallation(ROOT, new SystemCommands()).answer(q));
     on(SourceQuery.ImageSearch.class, q -> new ImageSources(ROOT, new SystemCommands()).answer(q));
+    on(DownloadQuery.class, q -> new DownloadQueries(downloader).answer(q));
     on(KubernetesQuery.class, q -> new KubernetesCommands(ROOT, new SystemCommands()).answer(q));
   }
 

@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.nio.file.Path;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class ExitCodeQueryTest {
 
   private static Answer ask(int timeoutMillis, String... command) {
-    try (QueryHandler queryHandler = new QueryHandler(Path.of("/nonexistent"))) {
+    try (QueryHandler queryHandler =
+        new QueryHandler(Path.of("/nonexistent"), new HostDownloader(Path.of("/nonexistent")))) {
       return queryHandler.answer(new NodeQuery.ExitCode(List.of(command), timeoutMillis));
     }
   }

@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.BufferedReader;
@@ -15,7 +16,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class SocketQueriesTest {
-  private final QueryHandler queryHandler = new QueryHandler(Path.of("/nonexistent"));
+  private final QueryHandler queryHandler =
+      new QueryHandler(Path.of("/nonexistent"), new HostDownloader(Path.of("/nonexistent")));
 
   private static ServerSocket listen() throws IOException {
     return new ServerSocket(0, 5, InetAddress.getLoopbackAddress());

@@ -295,6 +295,9 @@ public final class CommandExecution {
         AcceptedLimitations.validate(
             draft, componentRegistry.components().values(), result.checks());
       }
+      if (draft != null && !result.hasErrors()) {
+        DownloadSettings.validate(draft, componentRegistry.components().values(), result.checks());
+      }
       if (draft != null && !result.hasErrors() && checkFiles) {
         MissingFiles.report(draft, componentRegistry.components().values(), result.checks());
       }

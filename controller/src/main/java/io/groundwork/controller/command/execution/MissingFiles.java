@@ -47,8 +47,8 @@ final class MissingFiles {
   private void checkArchives(Component component, Host host) {
     Path folder = inventory.file().toAbsolutePath().resolveSibling("");
     for (ArchiveSpec spec : component.requirements(inventory, host).archives()) {
-      if (!spec.location().matches("(?i)https?:.*")) {
-        check(spec.location(), folder, "hosts", host.name(), spec.component(), "archive");
+      if (!spec.isRemote()) {
+        check(spec.shown(), folder, "hosts", host.name(), spec.component(), "archive");
       }
     }
   }

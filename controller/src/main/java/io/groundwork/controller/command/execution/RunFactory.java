@@ -1,9 +1,12 @@
 package io.groundwork.controller.command.execution;
 
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
+import io.groundwork.agent.download.DownloadListener;
+import io.groundwork.controller.archive.HostArchives;
 import io.groundwork.controller.archive.InventoryArchives;
 import io.groundwork.controller.archive.InventoryArchives.UnusableArchivesException;
 import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.HostDownloads;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.PlaybookReader;
@@ -35,6 +38,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +67,15 @@ final class RunFactory {
         inventory,
         componentRegistry.components(),
         playbook(componentRegistry.components().keySet(), report),
-        connector(inventory, archives, report, tcpTimeout, offered),
+        connector(
+            inventory,
+            componentRegistry.components().values(),
+            archives,
+            report,
+            tcpTimeout,
+            offered),
         archives::resolve,
+        archives.ofHosts,
         Ticker.REAL,
         report,
         run);
@@ -72,6 +83,7 @@ final class RunFactory {
 
   private static Connector connector(
       Inventory inventory,
+      Collection<Component> components,
       ReportedArchives archives,
       Report report,
       Duration tcpTimeout,
@@ -97,8 +109,13 @@ final class RunFactory {
                 host.name(),
                 channel,
                 runtime.agent().digest(),
-                digest -> archives.open(host.name(), digest),
-                bringProbe);
+                new HostArchiveSource(
+                    host.name(),
+                    () -> HostDownloads.of(inventory, components, host),
+                    archives,
+                    report),
+                bringProbe,
+                () -> runtime.probe().get().size());
     return new SshConnector(runtimes, sessions, report, tcpTimeout);
   }
 
@@ -123,7 +140,9 @@ final class RunFactory {
   /** Resolves the archives of a run and reports all archives that cannot be used. */
   static final class ReportedArchives implements ArchiveSource {
     private final InventoryArchives archives;
+    private final HostArchives ofHosts = new HostArchives(LocalDirectories.cache());
     private final Report report;
+    private final Map<String, ArchiveFile> resolved = new ConcurrentHashMap<>();
     private final Map<String, ArchiveFile> known = new ConcurrentHashMap<>();
     private final Set<String> reported = new HashSet<>();
 
@@ -165,6 +184,7 @@ final class RunFactory {
       try {
         Map<String, ArchiveFile> found = archives.resolve(specs);
         found.values().forEach(archive -> known.put(archive.digest(), archive));
+        resolved.putAll(found);
         return found;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -175,6 +195,13 @@ final class RunFactory {
     @Override
     public InputStream open(String digest) throws IOException {
       return archives.open(digest);
+    }
+
+    /** Returns all archives that the run knows so far, by their location. */
+    Map<String, ArchiveFile> byLocation() {
+      Map<String, ArchiveFile> all = new HashMap<>(resolved);
+      all.putAll(ofHosts.described());
+      return all;
     }
 
     /** Opens an archive and reports the progress of its upload to the host. */

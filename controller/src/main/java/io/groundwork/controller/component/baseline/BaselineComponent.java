@@ -41,6 +41,7 @@ public final class BaselineComponent implements Component {
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements()
+        .proxy(Baseline.settings(host).proxy())
         .evidence(evidence(host))
         .waivers(waivers(host))
         .fixes(fixedChecks(host));

@@ -5,6 +5,7 @@ import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Settings of the machines themselves. What is not set is not changed. */
 public record BaselineSettings(
@@ -40,7 +41,9 @@ public record BaselineSettings(
         Map<String, String> limits,
     @Setting(doc = "Data disks to format and mount.", value = "[]") List<Disk> disks,
     @Setting(doc = "Additional package repositories.", value = "[]")
-        List<RepositorySetting> repositories) {
+        List<RepositorySetting> repositories,
+    @Setting(doc = "Proxy for archives with download: hosts, as http://[USER:PASSWORD@]HOST:PORT.")
+        @Nullable String proxy) {
 
   /** How to handle the firewall. */
   public enum Firewall {

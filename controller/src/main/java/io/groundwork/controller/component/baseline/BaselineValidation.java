@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.baseline;
 
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
 import io.groundwork.controller.component.packages.RepositorySetting;
 import io.groundwork.controller.component.packages.RepositoryValidation;
@@ -88,7 +89,17 @@ final class BaselineValidation {
     settings.check(h -> sysctls(Baseline.settings(h).sysctl()), "sysctl");
     settings.check(h -> limits(Baseline.settings(h).limits()), "limits");
     settings.check(h -> disks(Baseline.settings(h).disks()), "disks");
+    settings.check(h -> proxy(Baseline.settings(h).proxy()), "proxy");
     repositories(inventory, problems);
+  }
+
+  private static @Nullable Violation proxy(@Nullable String url) {
+    try {
+      HttpProxy unused = url == null ? null : HttpProxy.parse("proxy", url);
+      return null;
+    } catch (IllegalArgumentException e) {
+      return new Violation(String.valueOf(e.getMessage()), null);
+    }
   }
 
   /**

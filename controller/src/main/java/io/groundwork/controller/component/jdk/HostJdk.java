@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.jdk;
 
 import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
@@ -38,7 +39,8 @@ public record HostJdk(Version version, ArchiveFile archive, String directory) {
   public static ArchiveSpec archiveSpec(Host host) {
     JdkSettings settings = host.settings(NAME, JdkSettings.class);
     return new ArchiveSpec(
-        NAME, null, settings.archive(), settings.sha512(), settings.sha256(), host.name());
+            NAME, null, settings.archive(), settings.sha512(), settings.sha256(), host.name())
+        .downloadedOn(settings.download());
   }
 
   /** Returns the feature release: 8, 11, 17. Java 8 has the version 1.8. */
@@ -56,5 +58,6 @@ public record HostJdk(Version version, ArchiveFile archive, String directory) {
       @Setting(doc = "Tarball of the JDK: a path, or a file: or https: URL.", required = true)
           String archive,
       @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
-      @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256) {}
+      @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {}
 }

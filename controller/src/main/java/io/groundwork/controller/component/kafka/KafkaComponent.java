@@ -290,11 +290,12 @@ public final class KafkaComponent implements MemberComponent {
   private static ArchiveSpec archive(Host host) {
     KafkaSettings settings = Broker.settings(host);
     return new ArchiveSpec(
-        Broker.NAME,
-        settings.version().toString(),
-        settings.archive(),
-        settings.sha512(),
-        settings.sha256(),
-        host.name());
+            Broker.NAME,
+            settings.version().toString(),
+            settings.archive(),
+            settings.sha512(),
+            settings.sha256(),
+            host.name())
+        .downloadedOn(settings.download());
   }
 }

@@ -138,12 +138,13 @@ public final class KafkaControllerComponent implements MemberComponent {
   private static ArchiveSpec archive(Inventory inventory, Host host) {
     KafkaSettings kafka = Controllers.kafka(inventory, host);
     return new ArchiveSpec(
-        Broker.NAME,
-        kafka.version().toString(),
-        kafka.archive(),
-        kafka.sha512(),
-        kafka.sha256(),
-        host.has(Broker.NAME) ? host.name() : null);
+            Broker.NAME,
+            kafka.version().toString(),
+            kafka.archive(),
+            kafka.sha512(),
+            kafka.sha256(),
+            host.has(Broker.NAME) ? host.name() : null)
+        .downloadedOn(kafka.download());
   }
 
   @Override

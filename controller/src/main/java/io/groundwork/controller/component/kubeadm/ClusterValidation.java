@@ -14,6 +14,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.value.Cidr;
+import io.groundwork.inventory.value.UrlLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -169,7 +170,7 @@ final class ClusterValidation {
     for (SourceFile file : cluster.images()) {
       Violation digests = SettingRules.digests(file.sha512(), file.sha256());
       if (digests != null) {
-        return new Violation(file.file() + ": " + digests.message(), digests.hint());
+        return new Violation(UrlLogin.hide(file.file()) + ": " + digests.message(), digests.hint());
       }
     }
     SourceFile network = cluster.network();

@@ -91,7 +91,8 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
     for (ProgramArchive each : KubeNode.settings(host).archivesOfNode()) {
       String place = KubeNode.NAME + ".archives." + each.name().text();
       requirements.archive(
-          new ArchiveSpec(place, version, each.archive(), each.sha512(), each.sha256(), null));
+          new ArchiveSpec(place, version, each.archive(), each.sha512(), each.sha256(), null)
+              .downloadedOn(each.download()));
     }
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null) {
@@ -106,7 +107,8 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
 
   private static ArchiveSpec file(String setting, SourceFile file) {
     String place = KubeNode.NAME + ".cluster." + setting;
-    return new ArchiveSpec(place, null, file.file(), file.sha512(), file.sha256(), null, true);
+    return new ArchiveSpec(place, null, file.file(), file.sha512(), file.sha256(), null, true)
+        .downloadedOn(file.download());
   }
 
   private static List<String> evidence(Host host) {

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.value.UrlLogin;
 import io.groundwork.inventory.value.Version;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -106,7 +107,9 @@ final class KubeadmValidation {
     String said = each.effectiveVersion();
     if (each.name() == Name.CONTAINERD && said.isEmpty()) {
       return new Violation(
-          "the file name " + each.archive() + " does not contain the version of containerd",
+          "the file name "
+              + UrlLogin.hide(each.archive())
+              + " does not contain the version of containerd",
           "set the version of this archive, for example 1.7.13: its configuration depends on it");
     }
     return each.name().ofKubernetes() && !said.isEmpty() && !said.equals(s.version().text())

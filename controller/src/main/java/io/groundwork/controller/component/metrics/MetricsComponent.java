@@ -94,13 +94,14 @@ public final class MetricsComponent implements Component {
     return needsAgent(host)
         ? requirements.archive(
             new ArchiveSpec(
-                NAME + ".jmx_agent",
-                null,
-                jar.file(),
-                jar.sha512(),
-                jar.sha256(),
-                host.name(),
-                true))
+                    NAME + ".jmx_agent",
+                    null,
+                    jar.file(),
+                    jar.sha512(),
+                    jar.sha256(),
+                    host.name(),
+                    true)
+                .downloadedOn(jar.download()))
         : requirements;
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.metrics;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Setting;
 import org.jspecify.annotations.Nullable;
@@ -24,5 +25,6 @@ public record MetricsSettings(
   public record AgentJar(
       @Setting(doc = "The jar: a path, or a file: or https: URL.", required = true) String file,
       @Setting(doc = "SHA-512 of the jar, in hex.") @Nullable String sha512,
-      @Setting(doc = "SHA-256 of the jar, in hex.") @Nullable String sha256) {}
+      @Setting(doc = "SHA-256 of the jar, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {}
 }

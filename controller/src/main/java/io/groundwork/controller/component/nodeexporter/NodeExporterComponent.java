@@ -3,6 +3,7 @@ package io.groundwork.controller.component.nodeexporter;
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
@@ -53,6 +54,7 @@ public final class NodeExporterComponent implements Component {
           String archive,
       @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
       @Setting(doc = "Port for Prometheus.", value = "9100") int port,
       @Setting(doc = "Additional arguments, for example [--collector.systemd].", value = "[]")
           List<String> arguments) {}
@@ -86,12 +88,13 @@ public final class NodeExporterComponent implements Component {
     return new HostRequirements()
         .archive(
             new ArchiveSpec(
-                NAME,
-                settings.version().toString(),
-                settings.archive(),
-                settings.sha512(),
-                settings.sha256(),
-                host.name()))
+                    NAME,
+                    settings.version().toString(),
+                    settings.archive(),
+                    settings.sha512(),
+                    settings.sha256(),
+                    host.name())
+                .downloadedOn(settings.download()))
         .ports(List.of(RequiredPort.tcp("node_exporter's port", settings.port()).fromClients()))
         .evidence(List.of("/opt/" + NAME));
   }

@@ -55,12 +55,13 @@ public final class PlaybookComponent implements Component {
         if (archive != null) {
           requirements.archive(
               new ArchiveSpec(
-                  NAME,
-                  null,
-                  location(entry, archive),
-                  archive.sha512(),
-                  archive.sha256(),
-                  host.name()));
+                      NAME,
+                      null,
+                      location(entry, archive),
+                      archive.sha512(),
+                      archive.sha256(),
+                      host.name())
+                  .downloadedOn(archive.download()));
         }
       }
     }

@@ -13,6 +13,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.bind.DidYouMean;
+import io.groundwork.inventory.value.UrlLogin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,7 +131,8 @@ final class PlaybookValidation {
                 "run: sha256sum " + file.getFileName() + " > " + file.getFileName() + ".sha256"));
       }
     } else if (!hasDigest) {
-      violations.add(new Violation("no digest of " + archive.source(), "set sha512 or sha256"));
+      violations.add(
+          new Violation("no digest of " + UrlLogin.hide(archive.source()), "set sha512 or sha256"));
     }
     violations.forEach(
         v ->

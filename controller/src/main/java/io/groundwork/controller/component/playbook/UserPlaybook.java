@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.playbook;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,7 @@ record UserPlaybook(
           String source,
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
       @Setting(doc = "Number of leading directories to omit.", value = "1", min = 0, max = 9)
           int strip) {}
 

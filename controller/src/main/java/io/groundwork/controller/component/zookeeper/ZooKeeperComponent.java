@@ -229,11 +229,12 @@ public final class ZooKeeperComponent implements MemberComponent {
   private static ArchiveSpec archive(Host host) {
     ZooKeeperSettings settings = ZooKeeper.settings(host);
     return new ArchiveSpec(
-        ZooKeeper.NAME,
-        settings.version().toString(),
-        settings.archive(),
-        settings.sha512(),
-        settings.sha256(),
-        host.name());
+            ZooKeeper.NAME,
+            settings.version().toString(),
+            settings.archive(),
+            settings.sha512(),
+            settings.sha256(),
+            host.name())
+        .downloadedOn(settings.download());
   }
 }

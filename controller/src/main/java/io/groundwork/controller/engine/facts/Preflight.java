@@ -1,25 +1,19 @@
 package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.preflight.VulnerabilityCheck;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Starts every run: connects to the hosts, and gathers their facts. */
@@ -75,12 +69,12 @@ public final class Preflight {
    * @throws RunAbortedException if the run must end here; the reason has been reported
    */
   public PlanContext preparePlanContext(Access access) {
-    CompletableFuture<Map<String, ArchiveFile>> archives = startResolvingArchives();
+    ResolveArchives archives = new ResolveArchives(context);
     PlanContext reached = connect(access);
 
     ChangeableHosts changeableHosts = new ChangeableHosts(context);
     PlanContext planContext =
-        changeableHosts.select(reached, HostExecutor.join(archives), allowsAbsence);
+        changeableHosts.select(reached, archives.finish(reached.facts().keySet()), allowsAbsence);
     changeableHosts.reportAbsent(planContext.unreachable());
     return planContext;
   }
@@ -93,13 +87,16 @@ public final class Preflight {
    * @throws RunAbortedException if the run must end here; the reason has been reported
    */
   public PlanContext prepareReadOnlyPlanContext(Access access) {
-    CompletableFuture<Map<String, ArchiveFile>> archives = startResolvingArchives();
+    ResolveArchives archives = new ResolveArchives(context);
     PlanContext reached = connect(access);
     if (!reached.facts().isEmpty()) {
       reached.unreachable().forEach(this::tellMissing);
     }
     return new PlanContext(
-        runInputs.inventory(), reached.facts(), HostExecutor.join(archives), reached.unreachable());
+        runInputs.inventory(),
+        reached.facts(),
+        archives.finish(reached.facts().keySet()),
+        reached.unreachable());
   }
 
   /**
@@ -124,25 +121,8 @@ public final class Preflight {
 
   /** Resolves the archives and returns the plan context of hosts whose facts are known already. */
   public PlanContext preparePlanContext(Map<String, Facts> facts) {
-    return new PlanContext(runInputs.inventory(), facts, resolveArchives());
-  }
-
-  private CompletableFuture<Map<String, ArchiveFile>> startResolvingArchives() {
-    CompletableFuture<Map<String, ArchiveFile>> archives =
-        context.executor().start(this::resolveArchives);
-    context.cancellation().onCancel(() -> archives.cancel(true));
-    return archives;
-  }
-
-  private Map<String, ArchiveFile> resolveArchives() {
-    List<ArchiveSpec> specs =
-        ArchiveSpec.all(runInputs.inventory(), runInputs.components().values());
-    return context.measure(
-        null,
-        Kind.PREPARE,
-        "",
-        "preparing the archives",
-        () -> runInputs.archiveResolver().apply(specs));
+    return new PlanContext(
+        runInputs.inventory(), facts, new ResolveArchives(context).finish(facts.keySet()));
   }
 
   /**

@@ -14,15 +14,13 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.plan.ClusterPlan.Item;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +32,7 @@ public final class PlanEffects {
   private static final double MIB = 1024.0 * 1024.0;
   private final ClusterPlan plan;
   private final NodeQueries nodeQueries;
+  private final PlanTransfers transfers;
   private final Map<String, Long> bytesPerSecondByHost;
 
   /** Kept, because forming groups takes many queries. */
@@ -46,24 +45,25 @@ public final class PlanEffects {
    */
   public record Effect(@Nullable String host, String component, String text) {}
 
+  /** Describes a plan as if this machine sent every archive. */
+  public PlanEffects(
+      ClusterPlan plan, NodeQueries nodeQueries, Map<String, Long> bytesPerSecondByHost) {
+    this(plan, nodeQueries, new PlanTransfers(List.of()), bytesPerSecondByHost);
+  }
+
   /**
    * @param bytesPerSecondByHost the upload speed in bytes per second, for each host that will
    *     receive an archive
    */
   public PlanEffects(
-      ClusterPlan plan, NodeQueries nodeQueries, Map<String, Long> bytesPerSecondByHost) {
+      ClusterPlan plan,
+      NodeQueries nodeQueries,
+      PlanTransfers transfers,
+      Map<String, Long> bytesPerSecondByHost) {
+    this.transfers = transfers;
     this.plan = plan;
     this.nodeQueries = nodeQueries;
     this.bytesPerSecondByHost = Map.copyOf(bytesPerSecondByHost);
-  }
-
-  /** Returns the hosts that will receive an archive. */
-  public static Set<String> receivers(ClusterPlan plan) {
-    return plan.itemsByHost().values().stream()
-        .flatMap(List::stream)
-        .filter(item -> item.hasDrift() && item.resource() instanceof Archive)
-        .map(item -> item.hostPhase().host())
-        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns all effects in the order of the run. */
@@ -176,8 +176,7 @@ public final class PlanEffects {
     String host = item.hostPhase().host();
     String component = item.hostPhase().phase().component();
     if (item.resource() instanceof Archive archive && item.hasDrift()) {
-      String text = "receives " + archive.name() + ", " + sending(host, archive.size());
-      effects.add(new Effect(host, component, text));
+      effects.add(new Effect(host, component, transfer(host, archive)));
     } else if (item.resource() instanceof Takeover) {
       describeTakeover(item).forEach(text -> effects.add(new Effect(host, component, text)));
     } else if (item.resource() instanceof HandBack back
@@ -190,6 +189,12 @@ public final class PlanEffects {
       effects.add(new Effect(host, component, serviceRestarted.unit() + " restarts"));
       restarts.put(host, serviceRestarted.unit());
     }
+  }
+
+  private String transfer(String host, Archive archive) {
+    return transfers.downloads(host).stream().anyMatch(d -> d.digest().equals(archive.digest()))
+        ? "downloads " + archive.name() + ", " + Format.size(archive.size())
+        : "receives " + archive.name() + ", " + sending(host, archive.size());
   }
 
   /** Returns the size and the estimated upload time at the measured speed. */

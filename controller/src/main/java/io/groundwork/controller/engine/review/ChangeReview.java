@@ -200,7 +200,11 @@ public final class ChangeReview {
       case CHANGES -> components.changes(plan, losses);
       case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
       case START -> components.start(change.inventoryPlan());
-      case CONDITIONS -> components.conditions(hosts, false);
+      case CONDITIONS ->
+          Stream.concat(
+                  components.conditions(hosts, false).stream(),
+                  new DownloadChecks(own).of(plan).stream())
+              .toList();
       case AVAILABILITY -> availability(change);
       case CLOCKS -> ClockCorrect.afterReboots(own, plan);
       case DELETION ->

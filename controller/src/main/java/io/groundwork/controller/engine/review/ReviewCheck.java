@@ -36,7 +36,7 @@ public enum ReviewCheck {
   NEEDED_COMPONENTS(Round.PLAN),
   /** The services find their classes when they start. */
   START(Round.PLAN),
-  /** Names, clocks and connections work, and the hosts can get their packages. */
+  /** Names, clocks and connections work, and the hosts can get their packages and archives. */
   CONDITIONS(Round.PLAN),
   /** The restarts interrupt nothing, or the inventory accepts it. */
   AVAILABILITY(Round.PLAN),

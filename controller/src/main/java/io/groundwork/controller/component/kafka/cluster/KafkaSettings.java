@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
@@ -16,6 +17,7 @@ public record KafkaSettings(
         String archive,
     @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
     @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
+    @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
     @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g") Heap heap,
     @Setting(doc = "Additional JVM options, for example [-Xss1m].", value = "[]")
         List<String> jvmOptions,

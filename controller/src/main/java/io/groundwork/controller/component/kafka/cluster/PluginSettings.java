@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Setting;
 import org.jspecify.annotations.Nullable;
 
@@ -7,4 +8,5 @@ import org.jspecify.annotations.Nullable;
 public record PluginSettings(
     @Setting(doc = "The jar: a path, or a file: or https: URL.", required = true) String file,
     @Setting(doc = "SHA-512 of the jar, in hex.") @Nullable String sha512,
-    @Setting(doc = "SHA-256 of the jar, in hex.") @Nullable String sha256) {}
+    @Setting(doc = "SHA-256 of the jar, in hex.") @Nullable String sha256,
+    @Setting(doc = DownloadPlace.DOC + " Default: Kafka's.") @Nullable DownloadPlace download) {}

@@ -23,6 +23,7 @@ import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.value.UrlLogin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -81,13 +82,14 @@ public record Plugins(List<ProgramFile> jars) {
     for (PluginSettings plugin : settings.plugins()) {
       requirements.archive(
           new ArchiveSpec(
-              Broker.NAME + ".plugins",
-              null,
-              plugin.file(),
-              plugin.sha512(),
-              plugin.sha256(),
-              host.name(),
-              true));
+                  Broker.NAME + ".plugins",
+                  null,
+                  plugin.file(),
+                  plugin.sha512(),
+                  plugin.sha256(),
+                  host.name(),
+                  true)
+              .downloadedOn(plugin.download(), settings.download()));
     }
     return requirements;
   }
@@ -96,7 +98,7 @@ public record Plugins(List<ProgramFile> jars) {
   public static @Nullable Violation validate(List<PluginSettings> plugins) {
     Set<String> files = new HashSet<>();
     for (PluginSettings plugin : plugins) {
-      String file = plugin.file();
+      String file = UrlLogin.hide(plugin.file());
       Violation digest = SettingRules.digests(plugin.sha512(), plugin.sha256());
       if (digest != null) {
         return new Violation(file + ": " + digest.message(), digest.hint());

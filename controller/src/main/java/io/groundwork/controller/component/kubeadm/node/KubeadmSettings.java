@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.node;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import io.groundwork.inventory.value.Version;
@@ -117,6 +118,7 @@ public record KubeadmSettings(
           String archive,
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
       @Setting(doc = "Version of the program, if the file name does not contain it.")
           @Nullable String version) {
 

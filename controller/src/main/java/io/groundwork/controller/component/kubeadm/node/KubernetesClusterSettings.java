@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.node;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
@@ -35,7 +36,8 @@ public record KubernetesClusterSettings(
   public record SourceFile(
       @Setting(doc = "Path, or file: or https: URL.", required = true) String file,
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
-      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256) {}
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {}
 
   /** Checks whether routes between the nodes connect the pods. */
   public boolean usesRoutes() {

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.shared.check;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.facts.Facts.Mount;
+import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
@@ -66,8 +67,17 @@ public final class DiskSpaceCheck {
         .distinct()
         .filter(s -> planContext.archives().containsKey(s.location()))
         .filter(s -> !isUnpacked(facts, s, planContext.archive(s.location())))
-        .mapToLong(s -> planContext.archive(s.location()).unpackedBytes())
+        .mapToLong(s -> needed(s, planContext.archive(s.location()), facts))
         .sum();
+  }
+
+  /** A host keeps its own download until the archive is unpacked. */
+  private static long needed(ArchiveSpec spec, ArchiveFile archive, Facts facts) {
+    boolean isKeptThere =
+        spec.isForHosts()
+            && PathFileSystem.findMount(facts, AgentDirectory.PATH)
+                .equals(PathFileSystem.findMount(facts, ROOT));
+    return archive.unpackedBytes() + (isKeptThere ? archive.size() : 0);
   }
 
   private static boolean isUnpacked(Facts facts, ArchiveSpec spec, ArchiveFile archive) {

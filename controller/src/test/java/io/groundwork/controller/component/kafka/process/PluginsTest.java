@@ -68,13 +68,13 @@ class PluginsTest {
 
   @Test
   void whatIsNoSingleJarWithOneDigestIsRefused() {
-    PluginSettings jar = new PluginSettings("/a.jar", null, null);
+    PluginSettings jar = new PluginSettings("/a.jar", null, null, null);
 
     assertThat(Plugins.validate(List.of(jar))).isNull();
     assertThat(Plugins.validate(List.of(jar, jar)).message()).contains("twice");
-    assertThat(Plugins.validate(List.of(new PluginSettings("/a.zip", null, null))).message())
+    assertThat(Plugins.validate(List.of(new PluginSettings("/a.zip", null, null, null))).message())
         .contains("not a jar");
-    assertThat(Plugins.validate(List.of(new PluginSettings("/a.jar", "ab", "cd"))).message())
+    assertThat(Plugins.validate(List.of(new PluginSettings("/a.jar", "ab", "cd", null))).message())
         .contains("both sha512 and sha256");
   }
 

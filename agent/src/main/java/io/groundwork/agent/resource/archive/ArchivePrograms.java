@@ -1,8 +1,8 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.resource.archive;
 
-import io.groundwork.controller.platform.ElfFile;
-import io.groundwork.controller.platform.JdkPrograms;
-import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.agent.platform.ElfFile;
+import io.groundwork.agent.platform.JdkPrograms;
+import io.groundwork.agent.platform.ProgramRequirements;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

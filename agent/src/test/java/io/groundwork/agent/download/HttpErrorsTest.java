@@ -1,8 +1,7 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.archive.DownloadCache.HttpErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -15,20 +14,21 @@ class HttpErrorsTest {
 
   @Test
   void errorsAreDescribedWithoutClassNames() {
-    assertThat(HttpErrors.of(new UnknownHostException("archive.example.net")))
+    assertThat(HttpErrors.HERE.of(new UnknownHostException("archive.example.net")))
         .isEqualTo("the name archive.example.net cannot be resolved on this machine");
-    assertThat(HttpErrors.of(new ConnectException("Connection refused")))
+    assertThat(HttpErrors.HERE.of(new ConnectException("Connection refused")))
         .isEqualTo("the connection failed: Connection refused");
     assertThat(
-            HttpErrors.of(new FileSystemException("/cache/part", null, "No space left on device")))
+            HttpErrors.HERE.of(
+                new FileSystemException("/cache/part", null, "No space left on device")))
         .isEqualTo("cannot write to /cache/part: No space left on device");
-    assertThat(HttpErrors.of(new IOException("closed after 3 of 5 bytes")))
+    assertThat(HttpErrors.HERE.of(new IOException("closed after 3 of 5 bytes")))
         .isEqualTo("the download failed: closed after 3 of 5 bytes");
   }
 
   @Test
   void aTimeoutIsRetriedButAnInterruptionIsNot() {
-    assertThat(DownloadCache.interrupted(new SocketTimeoutException("Read timed out"))).isFalse();
-    assertThat(DownloadCache.interrupted(new InterruptedIOException())).isTrue();
+    assertThat(DownloadRetries.mayPass(new SocketTimeoutException("Read timed out"))).isTrue();
+    assertThat(DownloadRetries.mayPass(new InterruptedIOException())).isFalse();
   }
 }

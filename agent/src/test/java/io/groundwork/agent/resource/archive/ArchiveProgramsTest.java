@@ -1,9 +1,9 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.resource.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.platform.ElfFile;
-import io.groundwork.controller.platform.ProgramRequirements;
+import io.groundwork.agent.platform.ElfFile;
+import io.groundwork.agent.platform.ProgramRequirements;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

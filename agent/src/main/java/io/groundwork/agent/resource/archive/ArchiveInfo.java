@@ -1,9 +1,7 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.resource.archive;
 
-import io.groundwork.agent.resource.archive.TarEntries;
+import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
-import io.groundwork.controller.component.PlanContext.ArchiveFile;
-import io.groundwork.controller.platform.ProgramRequirements;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,18 +20,29 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
- * The information about an archive that planning needs.
+ * The information about an archive that planning needs. It is read where the archive is: on the
+ * machine that runs Groundwork, or on a host that has downloaded it.
  *
  * @param topDirectory the top-level directory that contains everything else
  * @param unpackedBytes the unpacked size in bytes
- * @param release what it says of itself: see {@link ArchiveFile#release}
+ * @param release what it says of itself: for a JDK the entries of its {@code release} file, for an
+ *     archive of images {@link #IMAGES}, for Kafka {@link #ZOOKEEPER}
  * @param programs what its native programs need, one entry for each processor
  */
-record ArchiveInfo(
+public record ArchiveInfo(
     String topDirectory,
     long unpackedBytes,
     Map<String, String> release,
     List<ProgramRequirements> programs) {
+  /** The top directory of a file that is not a tarball. */
+  public static final String PROGRAM = "a single program";
+
+  /** Key in {@code release} of the names of images, separated by spaces. */
+  public static final String IMAGES = "images";
+
+  /** Key in {@code release} of the version of the ZooKeeper in Kafka's tarball. */
+  public static final String ZOOKEEPER = "zookeeper";
+
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
   private static final int BUFFER = 1 << 16;
   private static final int LONGEST_RELEASE = 1 << 16;
@@ -45,15 +54,32 @@ record ArchiveInfo(
   /** Reading ends after this many unpacked bytes. No JDK is larger. */
   private static final long MOST = 4L << 30;
 
+  /** What a file is expected to be. */
+  public enum Content {
+    /** A tarball or a program whose version the inventory gives. */
+    RELEASE,
+    /** The same without a version, which is looked for in the release file of a JDK. */
+    UNVERSIONED_RELEASE,
+    /** Any other file, such as a jar, a manifest or an archive of images. */
+    OTHER_FILE
+  }
+
   /**
    * Reads an archive.
    *
-   * @param withRelease whether to look for the release file of a JDK
+   * @throws IOException if it is damaged, or something else
    */
-  static ArchiveInfo of(Path file, boolean withRelease) throws IOException {
+  public static ArchiveInfo of(Path file, Content content) throws IOException {
+    return switch (content) {
+      case RELEASE -> ofRelease(file, false);
+      case UNVERSIONED_RELEASE -> ofRelease(file, true);
+      case OTHER_FILE -> ofOtherFile(file);
+    };
+  }
+
+  private static ArchiveInfo ofRelease(Path file, boolean withRelease) throws IOException {
     if (isProgram(file)) {
-      return new ArchiveInfo(
-          ArchiveFile.PROGRAM, Files.size(file), Map.of(), ArchivePrograms.ofProgram(file));
+      return new ArchiveInfo(PROGRAM, Files.size(file), Map.of(), ArchivePrograms.ofProgram(file));
     }
     long unpacked = unpackedBytes(file);
     try (InputStream in = Files.newInputStream(file)) {
@@ -71,7 +97,7 @@ record ArchiveInfo(
         if (withRelease && plain(entry.getName()).equals(top + "/release") && entry.isFile()) {
           release.putAll(release(tar.content().readNBytes(LONGEST_RELEASE)));
         } else if (zookeeper.matches()) {
-          release.put(ArchiveFile.ZOOKEEPER, zookeeper.group(1));
+          release.put(ZOOKEEPER, zookeeper.group(1));
         } else {
           programs.add(entry, tar.content());
         }
@@ -86,7 +112,7 @@ record ArchiveInfo(
   static ArchiveInfo ofOtherFile(Path file) throws IOException {
     List<String> images = images(file);
     Map<String, String> release =
-        images.isEmpty() ? Map.of() : Map.of(ArchiveFile.IMAGES, String.join(" ", images));
+        images.isEmpty() ? Map.of() : Map.of(IMAGES, String.join(" ", images));
     return new ArchiveInfo("", Files.size(file), release, List.of());
   }
 

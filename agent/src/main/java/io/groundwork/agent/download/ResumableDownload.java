@@ -1,11 +1,10 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.download;
 
-import io.groundwork.controller.archive.DownloadCache.DownloadListener;
+import io.groundwork.agent.resource.archive.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,29 +17,31 @@ import java.util.Map;
  * One attempt to download a file. Resumes an earlier attempt if the server confirms that the file
  * has not changed; otherwise it starts from the beginning.
  */
-final class ResumableDownload {
+public final class ResumableDownload {
   private static final int BUFFER = 1 << 17;
   private final HttpRequests requests;
-  private final URI uri;
+  private final ArchiveUrl source;
   private final Path part;
   private final Path validator;
   private final MessageDigest digest;
   private final String name;
   private final DownloadListener downloadListener;
 
-  ResumableDownload(
+  /**
+   * @param algorithm sha256 or sha512
+   */
+  public ResumableDownload(
       HttpRequests requests,
-      URI uri,
+      ArchiveUrl source,
       Path part,
-      ExpectedDigest.Kind kind,
-      String name,
+      String algorithm,
       DownloadListener downloadListener) {
     this.requests = requests;
-    this.uri = uri;
+    this.source = source;
     this.part = part;
     this.validator = part.resolveSibling("part.validator");
-    this.digest = kind.start();
-    this.name = name;
+    this.digest = Digests.start(algorithm);
+    this.name = source.name();
     this.downloadListener = downloadListener;
   }
 
@@ -50,11 +51,11 @@ final class ResumableDownload {
    * @return its digest, in hex
    * @throws IOException if the download was interrupted; the next attempt can resume it
    */
-  String run() throws IOException {
+  public String run() throws IOException {
     String same = Files.exists(validator) ? Files.readString(validator) : "";
     long existingBytes = same.isEmpty() || !Files.exists(part) ? 0 : Files.size(part);
     Map<String, String> rest = Map.of("Range", "bytes=" + existingBytes + "-", "If-Range", same);
-    HttpURLConnection http = requests.get(uri, existingBytes > 0 ? rest : Map.of());
+    HttpURLConnection http = requests.get(source, existingBytes > 0 ? rest : Map.of());
     int status = HttpRequests.status(http);
     if (status == HttpURLConnection.HTTP_PARTIAL && starts(http, existingBytes)) {
       digestPart();

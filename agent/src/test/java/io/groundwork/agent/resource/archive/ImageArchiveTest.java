@@ -1,4 +1,4 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.resource.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

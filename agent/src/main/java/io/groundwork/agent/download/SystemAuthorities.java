@@ -1,4 +1,4 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.download;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,10 +30,12 @@ import javax.net.ssl.X509TrustManager;
  * update-ca-trust} and {@code update-ca-certificates} do not reach.
  *
  * @param bundles the system's files. As in OpenSSL, a file that cannot be read is skipped
+ * @param withJava whether Java's own count. On a host they do not: its runtime is from elsewhere
  */
-record SystemAuthorities(Map<String, String> environment, List<Path> bundles) {
+public record SystemAuthorities(
+    Map<String, String> environment, List<Path> bundles, boolean withJava) {
   /** Of Debian, Red Hat, SUSE, and Alpine and macOS. */
-  static final List<Path> BUNDLES =
+  public static final List<Path> BUNDLES =
       List.of(
           Path.of("/etc/ssl/certs/ca-certificates.crt"),
           Path.of("/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem"),
@@ -46,9 +48,13 @@ record SystemAuthorities(Map<String, String> environment, List<Path> bundles) {
   /** Returns a factory for connections that trust these authorities. */
   SSLSocketFactory socketFactory() throws IOException {
     try {
-      Set<Certificate> authorities = new LinkedHashSet<>(ofJava());
+      Set<Certificate> authorities = new LinkedHashSet<>(withJava ? ofJava() : List.of());
       for (Path file : files()) {
         authorities.addAll(read(file));
+      }
+      if (authorities.isEmpty()) {
+        throw new HttpRequests.Refused(
+            "no certificate authorities are installed; install the package ca-certificates");
       }
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);

@@ -1,4 +1,4 @@
-package io.groundwork.controller.platform;
+package io.groundwork.agent.platform;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,5 @@
 /** Compares what native programs need with a host's processor and libraries. */
 @NullMarked
-package io.groundwork.controller.platform;
+package io.groundwork.agent.platform;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-package io.groundwork.controller.archive;
+package io.groundwork.agent.download;
 
+import io.groundwork.agent.secret.SecretWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Authenticator;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the HTTP requests that downloads need, through the proxies and with the certificate
  * authorities of this machine.
  */
-final class HttpRequests {
+public final class HttpRequests {
   private static final int CONNECT_MILLIS = 10_000;
 
   /** The connection counts as dead after this time without data. */
@@ -41,26 +43,27 @@ final class HttpRequests {
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
   }
 
-  private final ProxyVariables proxies;
+  private final Proxies proxies;
   private final SystemAuthorities authorities;
   private @Nullable SSLSocketFactory tls;
 
-  HttpRequests(ProxyVariables proxies, SystemAuthorities authorities) {
+  public HttpRequests(Proxies proxies, SystemAuthorities authorities) {
     this.proxies = proxies;
     this.authorities = authorities;
   }
 
-  static HttpRequests of(Map<String, String> environment) {
-    return new HttpRequests(
-        new ProxyVariables(environment),
-        new SystemAuthorities(environment, SystemAuthorities.BUNDLES));
+  /** Chooses the proxy for each request. */
+  @FunctionalInterface
+  public interface Proxies {
+    /** Returns the proxy for a URL; empty for a direct connection. */
+    Optional<HttpProxy> of(URL url) throws Refused;
   }
 
   /** Thrown if the server refuses permanently. Retrying does not help. */
-  static final class Refused extends IOException {
+  public static final class Refused extends IOException {
     private static final long serialVersionUID = 1L;
 
-    Refused(String why) {
+    public Refused(String why) {
       super(why);
     }
 
@@ -73,19 +76,26 @@ final class HttpRequests {
   static final class ProxyFailure extends IOException {
     private static final long serialVersionUID = 1L;
 
-    ProxyFailure(ProxyVariables.Choice proxy, IOException cause) {
+    ProxyFailure(HttpProxy proxy, IOException cause) {
       super("through " + proxy, cause);
     }
   }
 
   /**
    * Sends a request and returns the response. Follows redirects itself, because each target may
-   * need another proxy, but never from https to http.
+   * need another proxy, but never from https to http. Only the server of the URL gets its login.
    */
-  HttpURLConnection get(URI uri, Map<String, String> headers) throws IOException {
-    URL url = uri.toURL();
+  HttpURLConnection get(ArchiveUrl source, Map<String, String> headers) throws IOException {
+    URL first = URI.create(source.url()).toURL();
+    URL url = first;
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      HttpURLConnection http = send(url, headers);
+      BasicLogin login = server(url).equals(server(first)) ? source.login() : null;
+      HttpURLConnection http = send(url, headers, login);
+      if (http.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        http.disconnect();
+        throw new Refused(
+            server(url) + " responded with 401: " + whyUnauthorized(source, login, redirects));
+      }
       String location = http.getHeaderField("Location");
       if (location == null || !REDIRECTS.contains(http.getResponseCode())) {
         return http;
@@ -100,10 +110,30 @@ final class HttpRequests {
     throw new Refused("the server redirected more than " + MAX_REDIRECTS + " times");
   }
 
-  private HttpURLConnection send(URL url, Map<String, String> headers) throws IOException {
-    Optional<ProxyVariables.Choice> proxy = proxies.of(url);
+  /** Returns the scheme, host and port. Another port or scheme may be another's server. */
+  private static String server(URL url) {
+    int port = url.getPort() >= 0 ? url.getPort() : url.getDefaultPort();
+    return url.getProtocol() + "://" + url.getHost().toLowerCase(Locale.ROOT) + ":" + port;
+  }
+
+  private static String whyUnauthorized(
+      ArchiveUrl source, @Nullable BasicLogin sent, int redirects) {
+    if (sent != null) {
+      return "it rejects the user and password";
+    }
+    return source.login() != null && redirects > 0
+        ? "it requires a login, and that of the URL is not sent to another server after a redirect"
+        : "it requires a login; write it as https://USER:PASSWORD@HOST/PATH";
+  }
+
+  private HttpURLConnection send(URL url, Map<String, String> headers, @Nullable BasicLogin login)
+      throws IOException {
+    Optional<HttpProxy> proxy = proxies.of(url);
     HttpURLConnection http = open(url, proxy);
     headers.forEach(http::setRequestProperty);
+    if (login != null) {
+      http.setRequestProperty("Authorization", login.header());
+    }
     if (proxy.isEmpty()) {
       http.getResponseCode();
       return http;
@@ -128,8 +158,7 @@ final class HttpRequests {
                 : " rejected the user and password"));
   }
 
-  private HttpURLConnection open(URL url, Optional<ProxyVariables.Choice> proxy)
-      throws IOException {
+  private HttpURLConnection open(URL url, Optional<HttpProxy> proxy) throws IOException {
     URLConnection connection =
         proxy.isPresent() ? url.openConnection(proxy.get().proxy()) : url.openConnection();
     if (!(connection instanceof HttpURLConnection http)) {
@@ -138,7 +167,7 @@ final class HttpRequests {
     if (http instanceof HttpsURLConnection https) {
       https.setSSLSocketFactory(tls());
     }
-    proxy.map(ProxyVariables.Choice::login).map(ProxyLogin::new).ifPresent(http::setAuthenticator);
+    proxy.map(HttpProxy::login).map(ProxyLogin::new).ifPresent(http::setAuthenticator);
     http.setInstanceFollowRedirects(false);
     http.setConnectTimeout(CONNECT_MILLIS);
     http.setReadTimeout(READ_MILLIS);
@@ -168,8 +197,8 @@ final class HttpRequests {
     if (status >= 500 || status == 408 || status == TOO_MANY_REQUESTS) {
       throw new IOException(said);
     }
-    throw new Refused(
-        status < 400 ? said + ", a redirect to " + http.getHeaderField("Location") : said);
+    String location = SecretWords.mask(String.valueOf(http.getHeaderField("Location")));
+    throw new Refused(status < 400 ? said + ", a redirect to " + location : said);
   }
 
   /**
@@ -177,8 +206,8 @@ final class HttpRequests {
    *
    * @param longest the maximum number of bytes to read
    */
-  String text(URI uri, int longest) throws IOException {
-    HttpURLConnection http = get(uri, Map.of());
+  public String text(ArchiveUrl source, int longest) throws IOException {
+    HttpURLConnection http = get(source, Map.of());
     if (http.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND) {
       return "";
     }
@@ -196,8 +225,8 @@ final class HttpRequests {
     private final PasswordAuthentication login;
     private final AtomicBoolean given = new AtomicBoolean();
 
-    ProxyLogin(PasswordAuthentication login) {
-      this.login = login;
+    ProxyLogin(BasicLogin login) {
+      this.login = new PasswordAuthentication(login.user(), login.password().toCharArray());
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.groundwork.controller.platform;
+package io.groundwork.agent.platform;
 
 /** The advice for hosts on which fapolicyd allows only the files of packages. */
 public final class Fapolicyd {
