@@ -25,6 +25,7 @@ import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.cluster.ClusterContents;
 import io.groundwork.probe.cluster.ConsumerLagReader;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
+import io.groundwork.probe.cluster.ProcessReports;
 import io.groundwork.probe.topics.KafkaLayouts;
 import io.groundwork.probe.topics.TopicMeasurement;
 import io.groundwork.probe.topics.TopicMinimums;
@@ -33,9 +34,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,12 +58,13 @@ class LargestClusterTest {
   void allAnswersFitIntoTheHeapsOfProbeAndAgent() throws Exception {
     List<Process> processes =
         ProcessBuilder.startPipeline(
-            List.of(java("-Xmx384m", Reads.class), java("-Xmx256m", Forwards.class)));
+            List.of(NodeHeaps.probe(Reads.class), NodeHeaps.agent(Forwards.class)));
     try {
       assertThat(processes.get(1).inputReader(StandardCharsets.UTF_8).lines())
           .containsExactly(
               "counted 250000",
               "lag 2500000",
+              "directories 30",
               "located 250000",
               "assigned 250000",
               "described 250000",
@@ -97,19 +97,6 @@ class LargestClusterTest {
         .containsExactly(7);
   }
 
-  private static ProcessBuilder java(String heap, Class<?> main) {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            heap,
-            "-Xlog:disable",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseG1GC",
-            "-cp",
-            System.getProperty("java.class.path"),
-            main.getName())
-        .redirectError(Redirect.INHERIT);
-  }
-
   /** Stands in for the probe. */
   static final class Reads {
     private Reads() {}
@@ -140,6 +127,8 @@ class LargestClusterTest {
               .get(0)
               .countByHealth(new KafkaQuery.Partitions(source, all, List.of(), true, 100, MILLIS)));
       out.sendLong(1, new ConsumerLagReader(admin, time).read(kafka.groups.size()));
+      out.sendLong(
+          1, new ProcessReports(admin, time).offlineDirectories(snapshots.get(1).registered()));
       snapshots.clear();
       out.sendLong(
           1,
@@ -186,6 +175,8 @@ class LargestClusterTest {
         return "counted " + sum(partitions.counts(), Answer.PartitionCount::partitionCount);
       } else if (answer instanceof ConsumerGroups groups) {
         return "lag " + sum(groups.behind().first(), ConsumerGroups.Group::lag);
+      } else if (answer instanceof Answer.OfflineDirectories directories) {
+        return "directories " + directories.byBroker().size();
       } else if (answer instanceof Answer.Layout layout) {
         return "located " + sum(layout.partitions(), each -> each.bytes().contains(0L) ? 0 : 1);
       } else if (answer instanceof Answer.AssignedPartitions assigned) {

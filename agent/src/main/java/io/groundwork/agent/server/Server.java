@@ -176,6 +176,8 @@ public final class Server {
     public void reply(Reply reply) throws IOException {
       if (reply instanceof Reply.Answered answered) {
         answered(answered);
+      } else if (reply instanceof Reply.Observed || reply instanceof Reply.Applied) {
+        writer.sendLong(id, reply); // One drift may list all rights of a cluster.
       } else {
         writer.send(id, reply);
       }

@@ -11,8 +11,10 @@ import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.server.Machine;
@@ -34,6 +36,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Runs the agent's server in this process, connected by pipes. A request for a diagnosis fetches a
@@ -41,6 +45,7 @@ import java.util.function.UnaryOperator;
  */
 final class PipedAgent implements Machine {
   static final String DIGEST = "0123abcd";
+  static final int RIGHTS = 50_000;
   private ArchiveFetcher fetcher;
 
   /**
@@ -72,7 +77,26 @@ final class PipedAgent implements Machine {
 
   @Override
   public NodeView view(List<Resource> resources, Function<NodeQuery, Answer> queryHandler) {
-    return new LiveView();
+    return resources.stream().anyMatch(KafkaAccounts.class::isInstance)
+        ? new ManyRights()
+        : new LiveView();
+  }
+
+  /** A node with a running broker, whose cluster has {@link #RIGHTS} rights. */
+  private static final class ManyRights extends LiveView {
+    @Override
+    public UnitState unit(String name) {
+      return new UnitState("loaded", "active", "running", 7, "enabled", false);
+    }
+
+    @Override
+    public Answer ask(NodeQuery.ReadOnly query) {
+      return new Answer.Tree(
+          IntStream.range(0, RIGHTS)
+              .mapToObj(
+                  number -> "billing-service may read topic shop.orders.authorized.v" + number)
+              .collect(Collectors.toMap(right -> right, right -> "granted")));
+    }
   }
 
   @Override

@@ -26,46 +26,58 @@ public final class SharedReadings<K, V> {
   }
 
   private static final class Result<V> {
-    private boolean isEnded;
     private @Nullable V value;
+    private @Nullable UnansweredException failure;
   }
 
   /**
-   * Returns the result of this reading, or of another query's. A failure is not shared, because the
-   * other query may have had less time.
+   * Returns the result of this reading, or of another query's. A failure goes to all queries that
+   * wait, so that they do not wait for a broken cluster one after the other.
    */
   public V read(K key, QueryDeadline deadline, Reading<V> reading)
       throws UnansweredException, InterruptedException {
     Result<V> result;
     synchronized (this) {
       result = next.computeIfAbsent(key, absent -> new Result<>());
-      while (result.isEnded || running.contains(key)) {
-        if (result.value != null) {
-          return result.value;
-        } else if (result.isEnded) {
-          result = next.computeIfAbsent(key, absent -> new Result<>());
-        } else if (deadline.isExpired()) {
+      while (result.value == null && result.failure == null && running.contains(key)) {
+        if (deadline.isExpired()) {
           throw new UnansweredException(
               "reading the cluster took longer than " + deadline.totalMillis() + " ms", false);
-        } else {
-          wait(deadline.remainingMillis());
         }
+        wait(deadline.remainingMillis());
+      }
+      if (result.value != null) {
+        return result.value;
+      } else if (result.failure != null) {
+        throw result.failure;
       }
       running.add(key);
       next.remove(key);
     }
     V value = null;
+    UnansweredException failure =
+        new UnansweredException("the probe failed in another query", false);
     try {
       value = reading.read();
       return value;
+    } catch (UnansweredException e) {
+      failure = e;
+      throw e;
     } finally {
-      end(key, result, value);
+      end(key, result, value, failure);
     }
   }
 
-  private synchronized void end(K key, Result<V> result, @Nullable V value) {
+  private synchronized void end(
+      K key, Result<V> result, @Nullable V value, UnansweredException failure) {
     result.value = value;
-    result.isEnded = true;
+    if (value == null) {
+      result.failure = failure;
+      Result<V> waiting = next.remove(key);
+      if (waiting != null) {
+        waiting.failure = failure;
+      }
+    }
     running.remove(key);
     notifyAll();
   }

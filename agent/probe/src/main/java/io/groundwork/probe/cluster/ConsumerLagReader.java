@@ -42,6 +42,9 @@ public final class ConsumerLagReader {
   /** The longest time for one request. A large cluster needs many. */
   private static final int REQUEST_MILLIS = 8000;
 
+  /** The same for a page of groups, which is large. Their coordinators have just listed them. */
+  private static final int OFFSETS_MILLIS = 25_000;
+
   private final Admin admin;
   private final QueryDeadline deadline;
   private final AdminPages pages;
@@ -135,7 +138,7 @@ public final class ConsumerLagReader {
           false);
     }
     Map<String, Map<String, Map<Integer, Long>>> committed = new TreeMap<>();
-    QueryDeadline soon = deadline.atMost(REQUEST_MILLIS);
+    QueryDeadline soon = deadline.atMost(OFFSETS_MILLIS);
     for (var group : page.requestOffsets().entrySet()) {
       try {
         committed.put(group.getKey(), AdminFutures.get(group.getValue(), "offsets", soon));

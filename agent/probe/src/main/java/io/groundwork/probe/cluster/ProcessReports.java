@@ -82,18 +82,34 @@ public final class ProcessReports {
       throws InterruptedException {
     Map<Integer, List<String>> offline = new TreeMap<>();
     Map<Integer, Answer.Failure> failures = new TreeMap<>();
-    DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs(deadline.totalMillis());
-    for (var broker : admin.describeLogDirs(brokers, options).descriptions().entrySet()) {
+    for (var broker : requestOffline(brokers).entrySet()) {
       try {
-        Map<String, LogDirDescription> directories =
-            new TreeMap<>(
-                AdminFutures.get(broker.getValue(), "listing the log directories", deadline));
-        directories.values().removeIf(each -> !(each.error() instanceof KafkaStorageException));
-        offline.put(broker.getKey(), List.copyOf(directories.keySet()));
+        offline.put(
+            broker.getKey(),
+            AdminFutures.get(broker.getValue(), "listing the log directories", deadline));
       } catch (UnansweredException e) {
         failures.put(broker.getKey(), new Answer.Failure(e.reason(), e.isPermanent()));
       }
     }
     return new Answer.OfflineDirectories(offline, failures);
+  }
+
+  /** Each answer lists all replicas of its broker, so it is reduced as soon as it arrives. */
+  private Map<Integer, KafkaFuture<List<String>>> requestOffline(List<Integer> brokers) {
+    DescribeLogDirsOptions options = new DescribeLogDirsOptions().timeoutMs(deadline.totalMillis());
+    Map<Integer, KafkaFuture<List<String>>> asked = new TreeMap<>();
+    admin
+        .describeLogDirs(brokers, options)
+        .descriptions()
+        .forEach((id, answer) -> asked.put(id, answer.thenApply(ProcessReports::offline)));
+    return asked;
+  }
+
+  private static List<String> offline(Map<String, LogDirDescription> directories) {
+    return directories.entrySet().stream()
+        .filter(each -> each.getValue().error() instanceof KafkaStorageException)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
   }
 }

@@ -48,13 +48,13 @@ class SharedReadingsTest {
   }
 
   @Test
-  void aFailureIsNotShared() {
-    failing = 2;
+  void aFailureEndsAllQueriesThatWaitButNoLaterOne() {
+    failing = 1;
     List<FutureTask<Integer>> asked = List.of(ask(60_000), ask(60_000), ask(60_000));
     answer.countDown();
 
-    assertThat(asked.stream().map(SharedReadingsTest::outcome))
-        .containsExactlyInAnyOrder("1", "no answer", "3");
+    assertThat(asked.stream().map(SharedReadingsTest::outcome)).containsOnly("no answer");
+    assertThat(outcome(ask(60_000))).isEqualTo("2");
   }
 
   @Test

@@ -8,15 +8,24 @@ import io.groundwork.agent.query.Answer.PartitionCount;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.wire.FrameWriter;
+import io.groundwork.probe.GeneratedKafka;
+import io.groundwork.probe.NodeHeaps;
+import io.groundwork.probe.QueryDispatcher;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -243,5 +252,48 @@ class PartitionReaderTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new FrameWriter<>(bytes, Answer.class).send(1, seen);
     assertThat(bytes.size()).isLessThan(2000);
+  }
+
+  /** The partitions have no state, which saves the server's time and none of the probe's memory. */
+  @Test
+  void aClusterAtTheLimitIsReadTwiceAtOnceInTheProbesHeap() throws Exception {
+    String assignment =
+        IntStream.range(0, 100)
+            .mapToObj(n -> "\"" + n + "\":[0,1,2]")
+            .collect(Collectors.joining(","));
+    for (int i = 0; i < ClusterLimits.PARTITIONS / 100; i++) {
+      server.create(kafka.topic(GeneratedKafka.topic(i)), "{\"partitions\":{" + assignment + "}}");
+    }
+    server.flush();
+    ProcessBuilder command = NodeHeaps.probe(TwoSnapshots.class);
+    command.command().add(server.connect());
+    Process probe = command.start();
+    try {
+      assertThat(probe.inputReader(StandardCharsets.UTF_8).lines())
+          .containsExactly("250000", "250000");
+    } finally {
+      probe.destroyForcibly();
+    }
+  }
+
+  /** Reads as status does, with and without the minimums, and prints the numbers of partitions. */
+  static final class TwoSnapshots {
+    private TwoSnapshots() {}
+
+    public static void main(String[] arguments) {
+      QueryDispatcher probe = new QueryDispatcher();
+      MetadataSource source = MetadataSource.ofZooKeeper(arguments[0], "/kafka");
+      Stream.of(true, false)
+          .map(minimums -> new KafkaQuery.Partitions(source, ONE, List.of(), minimums, 3, 600_000))
+          .map(
+              query ->
+                  CompletableFuture.supplyAsync(
+                      () -> probe.answer(query), task -> new Thread(task).start()))
+          .toList()
+          .forEach(
+              answer ->
+                  System.out.println(
+                      ((Answer.Partitions) answer.join()).counts().get(0).partitionCount()));
+    }
   }
 }

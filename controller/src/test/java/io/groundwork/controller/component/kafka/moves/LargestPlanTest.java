@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.ClusterLimits;
+import io.groundwork.agent.query.LogDirectories.LogDirectory;
+import io.groundwork.agent.query.LogDirectories.StoredReplica;
+import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.fixture.SmallHeap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +23,10 @@ class LargestPlanTest {
   void movesOfAClusterAtTheLimitArePlannedIn512Megabytes() throws Exception {
     assertThat(SmallHeap.run(TwoMoreBrokers.class))
         .contains(
-            " of 250000 partitions to change", "broker 1032 (broker 1032): replicas 0 -> 2343");
+            " of 250000 partitions to change",
+            "broker 1032 (broker 1032): replicas 0 -> 2343",
+            "by bytes: ")
+        .doesNotContain("uneven");
   }
 
   /** Spreads the partitions of 30 brokers over 32. */
@@ -32,7 +38,24 @@ class LargestPlanTest {
       Map<Integer, String> racks = new TreeMap<>();
       layout.brokers().forEach(id -> racks.put(id, "broker " + id));
       ReassignmentPlan plan = ReassignmentPlan.of(layout, racks);
-      System.out.print(plan.lines(50_000_000, racks));
+      System.out.println(plan.lines(50_000_000, racks));
+      List<BrokerDisks> disks = layout.brokers().stream().map(id -> disks(id, layout)).toList();
+      System.out.println("by bytes: " + BytePlan.of(layout, disks, racks).lines(50_000_000, racks));
+    }
+
+    private static BrokerDisks disks(int broker, Answer.Layout layout) {
+      List<StoredReplica> replicas =
+          layout.partitions().stream()
+              .filter(each -> each.replicas().contains(broker))
+              .map(
+                  each ->
+                      new StoredReplica(each.topic(), each.number(), each.bytes().get(0), false))
+              .toList();
+      LogDirectory directory = new LogDirectory("/data", false, replicas);
+      long free = 200_000_000_000_000L - directory.bytes();
+      Answer.Disk disk = new Answer.Disk("/data", "/data", directory.bytes(), free, 0, 0, true);
+      return new BrokerDisks(
+          broker, List.of(new BrokerDisks.LogDisk(directory, disk, 0)), List.of());
     }
 
     private static Answer layout() {

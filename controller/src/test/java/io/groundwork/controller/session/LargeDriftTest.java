@@ -1,0 +1,34 @@
+package io.groundwork.controller.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Resource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LargeDriftTest {
+  @TempDir Path temp;
+
+  @Test
+  void aDriftThatIsLargerThanAFrameArrives() throws IOException {
+    Resource noRights = new KafkaAccounts("kafka.service", "", "", Map.of(), List.of(), true);
+    AgentChannel channel = PipedAgent.start(temp, in -> in);
+    try (Session session =
+        AgentSession.open(
+            "node1",
+            channel,
+            PipedAgent.DIGEST,
+            digest -> InputStream.nullInputStream(),
+            () -> {},
+            () -> 0)) {
+      assertThat(session.observe(List.of(noRights)).get(0).drift().differences())
+          .hasSize(PipedAgent.RIGHTS);
+    }
+  }
+}
