@@ -23,6 +23,7 @@ public sealed interface NodeQuery
         FormerQuery,
         NodeQuery.Connect,
         NodeQuery.TlsServer,
+        NodeQuery.TlsClient,
         NodeQuery.Srvr,
         NodeQuery.Metric,
         NodeQuery.HttpStatus,
@@ -73,13 +74,24 @@ public sealed interface NodeQuery
 
   /**
    * Begins a TLS connection from this node. Answered with {@link Answer.Tree}: the SHA-256 of the
-   * server's certificate, and the names of the authorities that it accepts, separated by
-   * semicolons.
+   * server's certificate, that of its whole chain, and the names of the authorities that it
+   * accepts, separated by semicolons.
    */
   record TlsServer(String host, int port, int timeoutMillis) implements NodeQuery, ReadOnly {
     public static final String CERTIFICATE = "certificate";
+    public static final String CHAIN = "chain";
     public static final String AUTHORITIES = "authorities";
   }
+
+  /**
+   * Checks a server's certificate from this node as a client does, without a login. Answered with
+   * the first expiry in its chain as {@link Answer.Text}. Fails permanently if it is refused.
+   *
+   * @param name under which the client knows the server; it is not looked up
+   * @param trusted path of the file with the only certificates that the client trusts
+   */
+  record TlsClient(String host, int port, String name, String trusted, int timeoutMillis)
+      implements NodeQuery, ReadOnly {}
 
   /**
    * Sends ZooKeeper's four-letter word {@code srvr}. Answered with its reply as {@link

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param unit the unit of the process; one that does not run reads the files at its start
  * @param host address of the process
  * @param port an encrypted port that requires certificates
- * @param certificate SHA-256 of the certificate
+ * @param certificate SHA-256 of the certificate, or of the whole chain if that can change alone
  * @param authorities names of the accepted authorities
  * @param servers addresses of the brokers, or of the controllers
  * @param node the id of the process
@@ -84,8 +84,12 @@ public record KafkaCertificate(
   }
 
   private Drift compare(Map<String, String> seen) {
+    String shown =
+        certificate.equals(seen.get(NodeQuery.TlsServer.CHAIN))
+            ? certificate
+            : seen.getOrDefault(NodeQuery.TlsServer.CERTIFICATE, "");
     return new Drift.Collector()
-        .compare("certificate", seen.getOrDefault(NodeQuery.TlsServer.CERTIFICATE, ""), certificate)
+        .compare("certificate", shown, certificate)
         .compare("authorities", seen.getOrDefault(NodeQuery.TlsServer.AUTHORITIES, ""), authorities)
         .drift();
   }

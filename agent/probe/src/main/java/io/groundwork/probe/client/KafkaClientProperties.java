@@ -1,6 +1,8 @@
 package io.groundwork.probe.client;
 
 import io.groundwork.agent.query.MemberLogin;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -106,7 +108,11 @@ public final class KafkaClientProperties {
     settings.remove("ssl.keystore.type");
     settings.remove("ssl.keystore.location");
     if (Files.exists(Path.of(GIVEN_AUTHORITY))) {
-      settings.put("ssl.truststore.location", GIVEN_AUTHORITY);
+      // The file remains when brokers go back to Groundwork's own certificates.
+      settings.remove("ssl.truststore.location");
+      settings.put(
+          "ssl.truststore.certificates",
+          read(GIVEN_AUTHORITY) + "\n" + read(certificateDirectory() + "/authority.pem"));
     }
     settings.put("security.protocol", "SASL_SSL");
     settings.put("sasl.mechanism", "SCRAM-SHA-512");
@@ -114,6 +120,14 @@ public final class KafkaClientProperties {
         "sasl.jaas.config",
         jaasConfig("org.apache.kafka.common.security.scram.ScramLoginModule", user, password));
     return settings;
+  }
+
+  private static String read(String path) {
+    try {
+      return Files.readString(Path.of(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(path + " cannot be read", e);
+    }
   }
 
   static String jaasConfig(String module, String user, String password) {

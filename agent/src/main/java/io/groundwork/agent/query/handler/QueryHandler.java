@@ -50,6 +50,7 @@ public final class QueryHandler implements AutoCloseable {
     this.probe = new ProbeProcess(probe);
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
+    on(NodeQuery.TlsClient.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.HttpStatus.class, q -> SocketQueries.status(q));
     on(NodeQuery.Metric.class, q -> SocketQueries.metric(q));
     on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));

@@ -3,57 +3,124 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Begins a TLS connection to see which certificate a server shows, and which authorities it
- * accepts. Nothing is sent over the connection, so it does not matter whether the server can be
- * trusted.
+ * accepts, or whether a client accepts the server. Nothing is sent over the connection.
  */
 final class TlsHandshake {
+  private static final Pattern CERTIFICATE = Pattern.compile("-BEGIN CERTIFICATE-+([^-]+)-");
+
   private final Map<String, String> seen = new TreeMap<>();
 
-  static Answer answer(NodeQuery.TlsServer query) {
-    return new TlsHandshake().connect(query);
+  /** Decides whether the server is accepted; null if every one is. */
+  private final @Nullable X509ExtendedTrustManager client;
+
+  private Instant firstExpiry = Instant.MAX;
+
+  private TlsHandshake(@Nullable X509ExtendedTrustManager client) {
+    this.client = client;
   }
 
-  private Answer connect(NodeQuery.TlsServer query) {
+  static Answer answer(NodeQuery.TlsServer query) {
+    return new TlsHandshake(null).connect(query, query.host());
+  }
+
+  static Answer answer(NodeQuery.TlsClient query) {
+    TlsHandshake handshake;
+    try {
+      handshake = new TlsHandshake(trusting(Path.of(query.trusted())));
+    } catch (IOException | GeneralSecurityException e) {
+      return new Answer.Failure(query.trusted() + " cannot be read: " + e, true);
+    }
+    NodeQuery.TlsServer server =
+        new NodeQuery.TlsServer(query.host(), query.port(), query.timeoutMillis());
+    Answer answer = handshake.connect(server, query.name());
+    return answer instanceof Answer.Tree
+        ? new Answer.Text(handshake.firstExpiry.toString())
+        : answer;
+  }
+
+  private static X509ExtendedTrustManager trusting(Path file)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    CertificateFactory certificates = CertificateFactory.getInstance("X.509");
+    Matcher block = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    while (block.find()) {
+      byte[] encoded = Base64.getMimeDecoder().decode(block.group(1));
+      store.setCertificateEntry(
+          "at " + block.start(),
+          certificates.generateCertificate(new ByteArrayInputStream(encoded)));
+    }
+    if (store.size() == 0) {
+      throw new IOException("it contains no certificate");
+    }
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(store);
+    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+  }
+
+  private Answer connect(NodeQuery.TlsServer query, String name) {
     try (Socket plain = new Socket()) {
       plain.connect(new InetSocketAddress(query.host(), query.port()), query.timeoutMillis());
       plain.setSoTimeout(query.timeoutMillis());
-      SSLContext context = SSLContext.getInstance("TLSv1.2");
+      SSLContext context = SSLContext.getInstance("TLS");
       context.init(
-          new KeyManager[] {new NoCertificate()}, new TrustManager[] {new AnyServer()}, null);
+          new KeyManager[] {new NoCertificate()}, new TrustManager[] {new ServerRecorder()}, null);
       try (SSLSocket socket =
-          (SSLSocket)
-              context.getSocketFactory().createSocket(plain, query.host(), query.port(), true)) {
-        // Newer versions do not always name the authorities.
-        socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+          (SSLSocket) context.getSocketFactory().createSocket(plain, name, query.port(), true)) {
+        SSLParameters parameters = socket.getSSLParameters();
+        if (client == null) {
+          // Newer versions do not always name the authorities.
+          parameters.setProtocols(new String[] {"TLSv1.2"});
+        } else {
+          parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        socket.setSSLParameters(parameters);
         socket.startHandshake();
       }
     } catch (IOException e) {
       // A server that wants a certificate ends the connection after it has shown its own.
       if (seen.isEmpty()) {
-        return new Answer.Failure(ResourceErrors.describe(e), false);
+        return e.getCause() instanceof CertificateException refusal
+            ? new Answer.Failure(
+                String.valueOf(refusal.getMessage()).replaceAll("sun\\.security\\.\\S+: ", ""),
+                true)
+            : new Answer.Failure(ResourceErrors.describe(e), false);
       }
     } catch (GeneralSecurityException e) {
       return new Answer.Failure("this Java runtime does not support TLS 1.2: " + e, true);
@@ -61,20 +128,31 @@ final class TlsHandshake {
     return new Answer.Tree(seen);
   }
 
-  /** Remembers the server's certificate. */
-  private final class AnyServer extends X509ExtendedTrustManager {
+  /** Remembers the server's certificates, unless the client refuses them. */
+  private final class ServerRecorder extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {
       try {
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain[0].getEncoded());
         seen.put(NodeQuery.TlsServer.CERTIFICATE, HexFormat.of().formatHex(digest));
+        MessageDigest all = MessageDigest.getInstance("SHA-256");
+        for (X509Certificate each : chain) {
+          all.update(each.getEncoded());
+          Instant end = each.getNotAfter().toInstant();
+          firstExpiry = end.isBefore(firstExpiry) ? end : firstExpiry;
+        }
+        seen.put(NodeQuery.TlsServer.CHAIN, HexFormat.of().formatHex(all.digest()));
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException(e);
       }
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+        throws CertificateException {
+      if (client != null) {
+        client.checkServerTrusted(chain, type, socket);
+      }
       checkServerTrusted(chain, type);
     }
 
@@ -103,6 +181,9 @@ final class TlsHandshake {
     @Override
     public @Nullable String chooseClientAlias(
         String[] types, Principal @Nullable [] issuers, @Nullable Socket socket) {
+      if (client != null) {
+        return null; // With TLS 1.3 the request precedes the certificate, so it proves nothing.
+      }
       TreeSet<String> names = new TreeSet<>();
       for (Principal issuer : issuers == null ? new Principal[0] : issuers) {
         names.add(issuer.getName());

@@ -1,9 +1,7 @@
 package io.groundwork.controller.command.execution;
 
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.InventorySecrets;
-import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.Cancellation.CancelReason;
 import io.groundwork.controller.engine.Operation;
@@ -21,10 +19,7 @@ import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.inventory.Inventory;
-import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.SecretPrograms;
-import io.groundwork.inventory.read.InventoryLoader;
-import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.InvalidPathException;
@@ -45,6 +40,7 @@ public final class CommandExecution {
   private final CommandKind commandKind;
   private final RunInfo run;
   private final Cancellation cancellation = new Cancellation();
+  private List<String> ignored = List.of();
   private @Nullable Path planFile;
   private @Nullable OfferedJdks offeredJdks;
 
@@ -57,6 +53,12 @@ public final class CommandExecution {
   /** Saves the plan in this file, unless it is null. */
   public CommandExecution savePlan(@Nullable Path file) {
     planFile = file;
+    return this;
+  }
+
+  /** Lets work without hosts run although a component finds fault with this setting. */
+  public CommandExecution ignoring(String component, String setting) {
+    ignored = List.of(component, setting);
     return this;
   }
 
@@ -120,6 +122,7 @@ public final class CommandExecution {
         report -> {
           Inventory inventory =
               new InventoryValidation(report, new ComponentRegistry())
+                  .ignoring(ignored)
                   .load(file(), programs(), commandKind == CommandKind.VALIDATE);
           if (inventory != null) {
             work.accept(inventory, report);
@@ -260,51 +263,6 @@ public final class CommandExecution {
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException("cannot handle signals", e);
       }
-    }
-  }
-
-  /** Reads the inventory, validates it with every component, and reports all problems. */
-  private static final class InventoryValidation {
-    private final Report report;
-    private final ComponentRegistry componentRegistry;
-
-    InventoryValidation(Report report, ComponentRegistry componentRegistry) {
-      this.report = report;
-      this.componentRegistry = componentRegistry;
-    }
-
-    /**
-     * Returns the inventory, or null if it has errors. Its secrets are masked from here on.
-     *
-     * @param checkFiles whether to warn of missing files; an installation reports them itself
-     */
-    @Nullable Inventory load(Path file, SecretPrograms programs, boolean checkFiles) {
-      LoadResult result =
-          InventoryLoader.load(
-              file,
-              componentRegistry.schemas(),
-              io.groundwork.inventory.read.SecretSource.ofThisMachine(),
-              programs);
-      Inventory draft = result.draft();
-      if (draft != null) {
-        report.mask(InventorySecrets.mask(draft));
-        report.add(new Event.InventoryRead(draft.cluster()));
-        for (Component component : componentRegistry.components().values()) {
-          component.validate(draft, result.checks());
-        }
-        AcceptedLimitations.validate(
-            draft, componentRegistry.components().values(), result.checks());
-      }
-      if (draft != null && !result.hasErrors()) {
-        DownloadSettings.validate(draft, componentRegistry.components().values(), result.checks());
-      }
-      if (draft != null && !result.hasErrors() && checkFiles) {
-        MissingFiles.report(draft, componentRegistry.components().values(), result.checks());
-      }
-      for (Problem problem : result.problems()) {
-        report.add(new Event.ProblemFound(problem));
-      }
-      return result.hasErrors() ? null : result.inventory();
     }
   }
 }

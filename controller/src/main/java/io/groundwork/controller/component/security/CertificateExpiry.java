@@ -24,7 +24,7 @@ final class CertificateExpiry {
 
   private CertificateExpiry() {}
 
-  private static String evidence(String path) {
+  static String evidence(String path) {
     return path + "#" + HostCertificate.VALIDITY;
   }
 
@@ -44,8 +44,13 @@ final class CertificateExpiry {
       new HostCheck(findings, host.name(), RENEWED)
           .warning("its certificate expires at " + own, WHY, "Run install, which renews it.");
     }
-    Instant given = end(facts, GivenCertificates.PATH);
-    if (given != null) {
+    Instant given = writtenEnd(facts, GivenCertificates.PATH);
+    Instant now = Instant.ofEpochMilli(facts.clockMillis());
+    if (given != null
+        && host.has(EncryptedServices.BROKER)
+        && GivenCertificates.of(planContext.inventory())
+            .filter(folder -> folder.endsSoon(host, given, now))
+            .isPresent()) {
       new HostCheck(findings, host.name(), "clients-certificate")
           .warning(
               "the certificate that it shows to clients expires at " + given,
@@ -66,14 +71,18 @@ final class CertificateExpiry {
 
   /** Returns when a certificate expires if that is soon; otherwise null. */
   private static @Nullable Instant end(Facts facts, String path) {
+    Instant end = writtenEnd(facts, path);
+    Instant now = Instant.ofEpochMilli(facts.clockMillis());
+    return end != null && HostCertificate.endsSoon(end, now) ? end : null;
+  }
+
+  private static @Nullable Instant writtenEnd(Facts facts, String path) {
     FileFact file = facts.files().get(evidence(path));
     if (file == null || !file.content().startsWith(HostCertificate.VALIDITY)) {
       return null;
     }
     try {
-      Instant end =
-          Instant.parse(file.content().substring(HostCertificate.VALIDITY.length()).strip());
-      return HostCertificate.endsSoon(end, Instant.ofEpochMilli(facts.clockMillis())) ? end : null;
+      return Instant.parse(file.content().substring(HostCertificate.VALIDITY.length()).strip());
     } catch (DateTimeParseException e) {
       // The file was edited by hand. Install writes it again.
       return null;

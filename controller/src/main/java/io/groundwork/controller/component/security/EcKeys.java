@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.controller.component.security.pki.PemFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -23,7 +23,6 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
-import org.bouncycastle.util.io.pem.PemWriter;
 
 /** Elliptic-curve keys (P-256) and their PEM form. */
 final class EcKeys {
@@ -87,12 +86,8 @@ final class EcKeys {
     throw new IOException("it is not an elliptic-curve key");
   }
 
-  static String pem(String type, byte[] content) throws IOException {
-    StringWriter text = new StringWriter();
-    try (PemWriter writer = new PemWriter(text)) {
-      writer.writeObject(new PemObject(type, content));
-    }
-    return text.toString();
+  static String pem(String type, byte[] content) {
+    return PemFile.block(type, content);
   }
 
   /** Returns the content of the first object in a PEM file. */

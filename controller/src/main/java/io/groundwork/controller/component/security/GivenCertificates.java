@@ -1,53 +1,83 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.security.pki.Certificates;
+import io.groundwork.controller.component.security.pki.PemFile;
+import io.groundwork.controller.component.security.pki.Pkcs12File;
+import io.groundwork.controller.component.security.pki.PrivateKeyFile;
+import io.groundwork.controller.component.security.pki.ServerChain;
+import io.groundwork.controller.component.security.pki.ServerNames;
+import io.groundwork.controller.component.security.pki.UnusableFileException;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.LocalPaths;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.groundwork.inventory.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates from the users' own authority, which brokers show to clients. Members of the cluster
  * keep proving who they are with Groundwork's own.
  *
- * @param folder on this machine, with HOST.key and HOST.crt for each host, and authority.crt
+ * <p>A folder on this machine has authority.crt, and for each host HOST.key and HOST.crt, or
+ * HOST.p12. HOST.password opens what is encrypted. Files that Kafka can read go to the hosts as
+ * they are; others are converted.
  */
-public record GivenCertificates(Path folder) {
+public final class GivenCertificates {
+  /** The name of the setting. */
+  public static final String SETTING = "certificates";
+
   /** Where a broker finds its key and certificate. */
   public static final String PATH = "/etc/kafka/clients.pem";
 
-  /** With this, Groundwork recognizes the broker when it checks the users' passwords. */
-  private static final String AUTHORITY_PATH = "/etc/kafka/clients-authority.pem";
+  /** Where a broker's host has the certificates with which clients recognize it. */
+  public static final String AUTHORITY_PATH = "/etc/kafka/clients-authority.pem";
 
   private static final String AUTHORITY = "authority.crt";
+  private static final Function<Inventory, Optional<GivenCertificates>> READ =
+      GivenCertificates::read;
+
+  private final Path folder;
+
+  /** By host. Each file is read once, so that a renewal during a run cannot mix two states. */
+  private final Map<String, Issued> issued = new HashMap<>();
+
+  private @Nullable Trusted trusted;
+
+  /**
+   * What a host was given.
+   *
+   * @param file the one with its certificate
+   * @param key as PEM
+   * @param certificates those that it shows, as PEM
+   */
+  private record Issued(Path file, Secret key, String certificates, ServerChain chain) {}
+
+  private record Trusted(List<X509Certificate> certificates, String pem) {}
+
+  GivenCertificates(Path folder) {
+    this.folder = folder;
+  }
 
   /** Returns the certificates of an inventory; empty if Groundwork issues them. */
   public static Optional<GivenCertificates> of(Inventory inventory) {
+    return inventory.once(READ);
+  }
+
+  private static Optional<GivenCertificates> read(Inventory inventory) {
     return inventory.with(SecuritySettings.NAME).stream()
         .findFirst()
         .map(GivenCertificates::setting)
@@ -69,6 +99,11 @@ public record GivenCertificates(Path folder) {
     return setting(host) != null;
   }
 
+  /** Checks whether a host has such a certificate, perhaps from an earlier inventory. */
+  public static boolean wereGiven(Facts facts) {
+    return facts.files().containsKey(CertificateExpiry.evidence(PATH));
+  }
+
   /** Returns Kafka's settings for a listener. */
   public static Map<String, String> kafkaProperties(String prefix) {
     return Map.of(prefix + "ssl.keystore.type", "PEM", prefix + "ssl.keystore.location", PATH);
@@ -76,135 +111,173 @@ public record GivenCertificates(Path folder) {
 
   /** Returns the files of a host. */
   public List<Resource> files(Host host, String group) {
-    String key = read(host.name() + ".key");
+    Issued own = require(host);
+    String key = own.key().reveal();
     return List.of(
         new File(
             PATH,
-            HostCertificate.firstLine(end(host)) + key.strip() + "\n" + read(host.name() + ".crt"),
+            HostCertificate.firstLine(own.chain().end()) + key + "\n" + own.certificates(),
             "root",
             group,
             "0640",
-            List.of(key.strip())),
+            List.of(key)),
         new File(AUTHORITY_PATH, authority(), "root", group, "0644", false));
   }
 
-  /** Returns the SHA-256 of a host's certificate, in hex. */
+  /** Returns the SHA-256 of all certificates that a host shows, in hex. */
   public String fingerprint(Host host) {
-    try {
-      return HexDigest.sha256(certificate(host).getEncoded());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return require(host).chain().fingerprint();
   }
 
-  private Instant end(Host host) {
-    return certificate(host).getNotAfter().toInstant();
+  /** Checks whether a certificate of a host that ends at this time must be renewed now. */
+  boolean endsSoon(Host host, Instant end, Instant now) {
+    return require(host).chain().isNear(end, now);
   }
 
-  private X509Certificate certificate(Host host) {
-    try {
-      return certificates(host.name() + ".crt").get(0);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the certificate was valid a moment ago", e);
-    }
-  }
-
-  /** Returns the certificate with which clients recognize the brokers, as PEM. */
+  /** Returns all certificates with which clients recognize the brokers, as PEM. */
   public String authority() {
-    return read(AUTHORITY);
-  }
-
-  private String read(String name) {
     try {
-      return Files.readString(folder.resolve(name));
-    } catch (IOException e) {
-      throw new InvalidInputException(
-          "certificates",
-          folder.resolve(name) + " cannot be read: " + e,
-          "Put it there, or remove components.security.certificates.");
+      return trusted().pem();
+    } catch (UnusableFileException e) {
+      throw refusal(e);
     }
   }
 
-  private List<X509Certificate> certificates(String name) throws GeneralSecurityException {
-    byte[] text = read(name).getBytes(StandardCharsets.UTF_8);
-    List<X509Certificate> certificates = new ArrayList<>();
-    for (Certificate each :
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(text))) {
-      certificates.add((X509Certificate) each);
+  private Issued require(Host host) {
+    try {
+      return issued(host);
+    } catch (UnusableFileException e) {
+      throw refusal(e);
     }
-    if (certificates.isEmpty()) {
-      throw new GeneralSecurityException("it contains no certificate");
-    }
-    return certificates;
   }
 
-  /** Returns why clients would not accept the certificate of a host; null if they do. */
+  private static InvalidInputException refusal(UnusableFileException e) {
+    return new InvalidInputException(
+        SETTING,
+        String.valueOf(e.getMessage()),
+        "Run 'groundwork validate', which says what to do.");
+  }
+
+  /** Returns why clients would not accept the certificate of a host, or soon; null if they do. */
   @Nullable Violation check(Host host) {
-    for (String file : List.of(AUTHORITY, host.name() + ".key", host.name() + ".crt")) {
-      if (!Files.isReadable(folder.resolve(file))) {
-        return new Violation(
-            folder.resolve(file) + " is missing",
-            "'groundwork requests' creates keys, and requests for your authority to sign");
-      }
-    }
-    String file = folder.resolve(host.name() + ".crt").toString();
     try {
-      List<X509Certificate> chain = certificates(host.name() + ".crt");
-      X509Certificate own = chain.get(0);
-      own.checkValidity();
-      if (!names(own).contains(host.address())) {
-        return new Violation(
-            file + " is for " + names(own) + ", but clients connect to " + host.address(),
-            "request one for this address: 'groundwork requests' does");
+      Issued own = issued(host);
+      if (Files.exists(file(host, "p12")) && !own.file().equals(file(host, "p12"))) {
+        return Violation.warning(
+            file(host, "p12") + " is ignored, because there is " + own.file().getFileName(),
+            "remove the one that is out of date");
       }
-      if (!fits(key(host, own), own)) {
-        return new Violation(
-            host.name() + ".key does not belong to " + file, "use the key of the request");
-      }
-      chain.get(chain.size() - 1).verify(certificates(AUTHORITY).get(0).getPublicKey());
-      Instant end = own.getNotAfter().toInstant();
-      return HostCertificate.endsSoon(end, Instant.now())
-          ? Violation.warning(file + " expires at " + end, "renew it, and run install")
-          : null;
-    } catch (CertificateExpiredException e) {
-      return new Violation(file + " has expired: " + e.getMessage(), "renew it");
-    } catch (CertificateNotYetValidException e) {
-      return new Violation(file + " is not valid yet: " + e.getMessage(), "check the clocks");
-    } catch (GeneralSecurityException | IllegalArgumentException | IOException e) {
-      return new Violation(
-          file + " cannot be used with " + AUTHORITY + ": " + e.getMessage(),
-          "the certificate must be signed by this authority, or contain those between them");
+      return own.chain()
+          .nearExpiry(Instant.now())
+          .map(expiry -> Violation.warning(own.file() + " " + expiry, "renew it, and run install"))
+          .orElse(null);
+    } catch (UnusableFileException e) {
+      return new Violation(String.valueOf(e.getMessage()), e.hint());
     }
   }
 
-  /** Returns the names and addresses for which a certificate is valid. */
-  private static List<String> names(X509Certificate certificate) throws GeneralSecurityException {
-    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-    return names == null ? List.of() : names.stream().map(n -> String.valueOf(n.get(1))).toList();
-  }
-
-  private PrivateKey key(Host host, X509Certificate certificate)
-      throws GeneralSecurityException, IOException {
-    String text = read(host.name() + ".key");
-    if (!text.contains("BEGIN PRIVATE KEY")) {
-      throw new GeneralSecurityException(
-          host.name() + ".key must be an unencrypted PKCS #8 key (BEGIN PRIVATE KEY)");
+  /**
+   * Returns why clients that connect to a name or address would not accept the certificate of a
+   * host; null if they do, or if {@link #check} reports that it cannot be used at all.
+   *
+   * @param clients who connects, for the message
+   */
+  public @Nullable Violation checkName(Host host, String name, String clients) {
+    Issued own;
+    try {
+      own = issued(host);
+    } catch (UnusableFileException e) {
+      return null;
     }
-    return KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
-        .generatePrivate(new PKCS8EncodedKeySpec(EcKeys.content(text)));
+    ServerNames names = own.chain().names();
+    if (names.cover(name)) {
+      return null;
+    }
+    return new Violation(
+        own.file() + " is for " + names + ", but " + clients + " connect to " + name,
+        IpAddresses.isLiteral(name)
+            ? "request one with this IP address, or give the inventory a name in its place"
+            : "request one with this name: 'groundwork requests' does");
   }
 
-  /** Signs with the key, and checks that with the certificate. */
-  private static boolean fits(PrivateKey key, X509Certificate certificate)
-      throws GeneralSecurityException {
-    String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    signature.update((byte) 1);
-    byte[] signed = signature.sign();
-    signature.initVerify(certificate.getPublicKey());
-    signature.update((byte) 1);
-    return signature.verify(signed);
+  private synchronized Trusted trusted() throws UnusableFileException {
+    if (trusted == null) {
+      Path file = folder.resolve(AUTHORITY);
+      if (!Files.exists(file)) {
+        throw new UnusableFileException(
+            file, "is missing", "put your authority's root certificates there");
+      }
+      List<X509Certificate> all = Certificates.read(file);
+      trusted = new Trusted(all, text(file, all));
+    }
+    return trusted;
+  }
+
+  private synchronized Issued issued(Host host) throws UnusableFileException {
+    Issued own = issued.get(host.name());
+    if (own == null) {
+      boolean isPkcs12 = Files.exists(file(host, "p12")) && !hasPem(host);
+      own = isPkcs12 ? readPkcs12(host) : readPem(host);
+      issued.put(host.name(), own);
+    }
+    return own;
+  }
+
+  private boolean hasPem(Host host) {
+    return Files.exists(file(host, "key")) && Files.exists(file(host, "crt"));
+  }
+
+  private Issued readPkcs12(Host host) throws UnusableFileException {
+    Path file = file(host, "p12");
+    Pkcs12File store = Pkcs12File.read(file, file(host, "password"));
+    X509Certificate own =
+        Certificates.forKey(store.key(), store.certificates())
+            .orElseThrow(
+                () ->
+                    new UnusableFileException(
+                        file, "has no certificate for its key", "export it again"));
+    ServerChain chain = ServerChain.of(file, own, store.certificates(), trusted().certificates());
+    return new Issued(
+        file, new Secret(store.key().pem().strip()), Certificates.pem(chain.shown()), chain);
+  }
+
+  private Issued readPem(Host host) throws UnusableFileException {
+    Path keyFile = file(host, "key");
+    Path file = file(host, "crt");
+    if (!hasPem(host)) {
+      throw new UnusableFileException(
+          Files.exists(keyFile) ? file : keyFile,
+          "is missing, and so is " + host.name() + ".p12",
+          "'groundwork requests' creates keys, and requests for your authority to sign");
+    }
+    PrivateKeyFile key = PrivateKeyFile.read(keyFile, file(host, "password"));
+    List<X509Certificate> given = Certificates.read(file);
+    X509Certificate own =
+        Certificates.forKey(key, given)
+            .orElseThrow(
+                () ->
+                    new UnusableFileException(
+                        keyFile,
+                        "does not belong to " + file.getFileName(),
+                        "use the key of the request"));
+    ServerChain chain = ServerChain.of(file, own, given, trusted().certificates());
+    PemFile written = PemFile.read(keyFile);
+    return new Issued(
+        file,
+        new Secret((written.hasOnly(PrivateKeyFile.PKCS8) ? written.text() : key.pem()).strip()),
+        chain.shown().equals(given) ? text(file, given) : Certificates.pem(chain.shown()),
+        chain);
+  }
+
+  /** Returns the certificates of a file as PEM: its own text, if Kafka can read that. */
+  private static String text(Path file, List<X509Certificate> certificates)
+      throws UnusableFileException {
+    PemFile written = PemFile.read(file);
+    String pem = Certificates.pem(certificates);
+    return written.hasExactly(pem) ? written.text() : pem;
+  }
+
+  private Path file(Host host, String extension) {
+    return folder.resolve(host.name() + "." + extension);
   }
 }

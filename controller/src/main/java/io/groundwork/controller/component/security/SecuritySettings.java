@@ -22,8 +22,8 @@ public record SecuritySettings(
     @Setting(
             doc =
                 "Folder with certificates from your own authority, which brokers show to clients:"
-                    + " HOST.key and HOST.crt for each, and authority.crt. Default: Groundwork issues"
-                    + " them.")
+                    + " authority.crt, and for each HOST.key and HOST.crt, or HOST.p12; HOST.password"
+                    + " opens them. Default: Groundwork issues them.")
         @Nullable String certificates,
     @Setting(
             doc =

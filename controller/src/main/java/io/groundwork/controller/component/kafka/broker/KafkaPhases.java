@@ -30,6 +30,7 @@ import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.LostPartitionsLed;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
 import io.groundwork.controller.component.kafka.process.CertificatesInUse;
+import io.groundwork.controller.component.kafka.process.ListenersTrusted;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
@@ -166,7 +167,8 @@ public final class KafkaPhases {
       resources.put(
           broker.name(), CertificatesInUse.ofBroker(planContext, broker, brokers.servers()));
     }
-    return new Phase(NAME, "Certificates", resources);
+    return new Phase(NAME, "Certificates", resources)
+        .withGates(brokers.reachable().stream().<Gate>map(ListenersTrusted::new).toList());
   }
 
   /** Returns a further rolling restart, which writes the brokers' files again. */

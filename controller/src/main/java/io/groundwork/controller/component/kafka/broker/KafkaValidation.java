@@ -5,6 +5,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
+import io.groundwork.controller.component.kafka.process.AdvertisedNames;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
@@ -43,6 +44,7 @@ public final class KafkaValidation {
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
     ListenerValidation.check(inventory, settings);
+    AdvertisedNames.validate(inventory, problems);
     settings.check(h -> LogDirectoryValidation.directories(of(h).logDirs()), "log_dirs");
     settings.check(LogDirectoryValidation::zookeeperInside, "log_dirs");
     settings.check(h -> chroot(of(h)), "chroot");

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
+import io.groundwork.controller.component.kafka.process.AdvertisedNames;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -171,6 +172,7 @@ public final class ListenerValidation {
   static void preflight(PlanContext planContext, Host host, Findings findings) {
     PortCheck.checkSandboxed(
         findings, host.name(), planContext.facts(host), planned(host), Broker.UNIT);
+    AdvertisedNames.preflight(planContext, host, findings);
     for (NetworkListener listener : NetworkListener.of(host, planContext.facts(host))) {
       if (listener.address().isEmpty()) {
         new HostCheck(findings, host.name(), "listeners")

@@ -36,14 +36,16 @@ public final class CertificatesInUse {
       own.addAll(forClients);
     }
     HostIdentity identity = new HostIdentity(Broker.NAME);
+    String ownFingerprint =
+        HostIdentity.fingerprint(
+            planContext, host, NetworkListener.names(host, planContext.facts(host)));
     List<Resource> certificates = new ArrayList<>();
     certificates.add(
         new KafkaCertificate(
             Broker.UNIT,
             host.address(),
             settings.certificatePort(),
-            HostIdentity.fingerprint(
-                planContext, host, NetworkListener.names(host, planContext.facts(host))),
+            ownFingerprint,
             identity.acceptedNames(planContext, host),
             servers,
             false,
@@ -66,6 +68,22 @@ public final class CertificatesInUse {
                     lowerCase(forClients),
                     GivenCertificates.PATH,
                     identity.acceptedPath(planContext))));
+    if (given.isEmpty() && GivenCertificates.wereGiven(planContext.facts(host))) {
+      // After a renewal the cluster has stored the path of the given one, which outlasts restarts.
+      certificates.add(
+          new KafkaCertificate(
+              Broker.UNIT,
+              host.address(),
+              settings.scramPort(),
+              ownFingerprint,
+              "",
+              servers,
+              false,
+              broker.id(),
+              lowerCase(own),
+              identity.keyPath(),
+              identity.acceptedPath(planContext)));
+    }
     for (NetworkListener network : broker.networks()) {
       if (given.isPresent() && trustsUsers(broker, network)) {
         certificates.add(

@@ -1,0 +1,93 @@
+package io.groundwork.controller.command.execution;
+
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Report;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Problem;
+import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.SecretPrograms;
+import io.groundwork.inventory.read.InventoryLoader;
+import io.groundwork.inventory.read.InventoryLoader.LoadResult;
+import io.groundwork.inventory.read.SecretSource;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the inventory, validates it with every component, and reports all problems. */
+final class InventoryValidation {
+  private final Report report;
+  private final ComponentRegistry componentRegistry;
+  private List<String> ignored = List.of();
+
+  InventoryValidation(Report report, ComponentRegistry componentRegistry) {
+    this.report = report;
+    this.componentRegistry = componentRegistry;
+  }
+
+  /** Leaves out what components report about the setting whose place ends with these keys. */
+  InventoryValidation ignoring(List<String> keys) {
+    ignored = keys;
+    return this;
+  }
+
+  /**
+   * Returns the inventory, or null if it has errors. Its secrets are masked from here on.
+   *
+   * @param checkFiles whether to warn of missing files; an installation reports them itself
+   */
+  @Nullable Inventory load(Path file, SecretPrograms programs, boolean checkFiles) {
+    LoadResult result =
+        InventoryLoader.load(
+            file, componentRegistry.schemas(), SecretSource.ofThisMachine(), programs);
+    Inventory draft = result.draft();
+    if (draft != null) {
+      report.mask(InventorySecrets.mask(draft));
+      report.add(new Event.InventoryRead(draft.cluster()));
+      for (Component component : componentRegistry.components().values()) {
+        component.validate(
+            draft, ignored.isEmpty() ? result.checks() : new Without(ignored, result.checks()));
+      }
+      AcceptedLimitations.validate(draft, componentRegistry.components().values(), result.checks());
+    }
+    if (draft != null && !result.hasErrors()) {
+      DownloadSettings.validate(draft, componentRegistry.components().values(), result.checks());
+    }
+    if (draft != null && !result.hasErrors() && checkFiles) {
+      MissingFiles.report(draft, componentRegistry.components().values(), result.checks());
+    }
+    for (Problem problem : result.problems()) {
+      report.add(new Event.ProblemFound(problem));
+    }
+    return result.hasErrors() ? null : result.inventory();
+  }
+
+  private record Without(List<String> keys, Problems problems) implements Problems {
+    @Override
+    public void error(String message, @Nullable String hint, String... place) {
+      if (counts(place)) {
+        problems.error(message, hint, place);
+      }
+    }
+
+    @Override
+    public void warning(String message, @Nullable String hint, String... place) {
+      if (counts(place)) {
+        problems.warning(message, hint, place);
+      }
+    }
+
+    @Override
+    public void add(Problem problem) {
+      problems.add(problem);
+    }
+
+    private boolean counts(String... place) {
+      return !List.of(place)
+          .subList(Math.max(0, place.length - keys.size()), place.length)
+          .equals(keys);
+    }
+  }
+}

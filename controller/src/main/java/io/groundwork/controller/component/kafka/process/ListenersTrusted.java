@@ -1,0 +1,114 @@
+package io.groundwork.controller.component.kafka.process;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.KeptListener;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.security.GivenCertificates;
+import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes when a client that trusts only the authority accepts each encrypted listener of a broker
+ * under its advertised name. The listeners are those that the broker was started with. The
+ * handshake goes to the address on which it listens, because the name may exist only in the
+ * clients' network.
+ */
+public record ListenersTrusted(Broker broker) implements Gate {
+  private static final int MILLIS = 5000;
+  private static final String KEYSTORE = "ssl.keystore.location";
+
+  @Override
+  public String name() {
+    return "clients accept certificates";
+  }
+
+  @Override
+  public String component() {
+    return Broker.NAME;
+  }
+
+  @Override
+  public String host() {
+    return broker.name();
+  }
+
+  /** The broker runs already, and its listeners take over new files within moments. */
+  @Override
+  public Duration timeout() {
+    return Duration.ofSeconds(15);
+  }
+
+  @Override
+  public Suspect suspect() {
+    return broker.suspect();
+  }
+
+  @Override
+  public Verdict check(NodeQueries nodeQueries) {
+    String copy = ServiceStartRecord.copyPath(Broker.UNIT, Broker.PROPERTIES);
+    Answer read = nodeQueries.ask(host(), new NodeQuery.ConfigurationText(copy, MILLIS));
+    if (!(read instanceof Answer.Text started)) {
+      return Verdict.closed(read);
+    }
+    Map<String, String> properties = StartedProperties.parse(started.text());
+    KeptListeners listeners = new KeptListeners(properties);
+    List<String> proofs = new ArrayList<>();
+    for (KeptListener bound : listeners.bound()) {
+      KeptListener advertised = listeners.advertised(bound.name()).orElse(null);
+      String authority = authority(listeners, bound.name());
+      if (advertised == null || authority == null) {
+        continue;
+      }
+      ServiceAddress at = bound.on(broker.host().address());
+      ServiceAddress named = advertised.on(broker.host().address());
+      Answer answer =
+          nodeQueries.ask(
+              host(),
+              new NodeQuery.TlsClient(at.host(), at.port(), named.host(), authority, MILLIS));
+      if (answer instanceof Answer.Text expiry) {
+        proofs.add(named + " until " + expiry.text());
+      } else if (Verdict.closed(answer) instanceof Verdict.NotYet && usesOauth(properties, bound)) {
+        // A broker starts without this listener if the provider is away. Another check reports it.
+        proofs.add(named + " does not answer");
+      } else {
+        return new Verdict.NotYet(
+            "listener " + bound.name() + " as " + named + ": " + Verdict.closed(answer).why());
+      }
+    }
+    return new Verdict.Pass(proofs.isEmpty() ? "no encrypted listener" : String.join(", ", proofs));
+  }
+
+  /** Returns the file that clients trust; null without encryption, or with the user's keystore. */
+  private static @Nullable String authority(KeptListeners listeners, String listener) {
+    String protocol = listeners.protocol(listener);
+    if (protocol == null || !protocol.endsWith("SSL")) {
+      return null;
+    }
+    Map<String, String> properties = listeners.properties();
+    String keystore =
+        properties.getOrDefault(
+            ListenerLines.prefix(listener) + KEYSTORE, properties.get(KEYSTORE));
+    HostIdentity identity = new HostIdentity(Broker.NAME);
+    if (identity.keyPath().equals(keystore)) {
+      return identity.authorityPath();
+    }
+    return GivenCertificates.PATH.equals(keystore) ? GivenCertificates.AUTHORITY_PATH : null;
+  }
+
+  private static boolean usesOauth(Map<String, String> properties, KeptListener listener) {
+    return "OAUTHBEARER"
+        .equals(properties.get(ListenerLines.prefix(listener.name()) + "sasl.enabled.mechanisms"));
+  }
+}
