@@ -23,7 +23,7 @@
       <artifactId>kafka_${scala.binary}</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- The command line tools; Kafka Connect, which they bring, is left out. -->
+    <!-- The command line tools; Kafka Connect, which they bring, is left to the profile connect. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
@@ -137,6 +137,45 @@
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-log4j12</artifactId>
           <version>1.7.30</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- With Kafka Connect, as in Apache's tarball. Only the tests of Connect pay for these jars. -->
+    <profile>
+      <id>connect</id>
+      <properties>
+        <tree>${project.build.directory}/connect/kafka_${scala.binary}-${kafka.version}</tree>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-runtime</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-json</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-transforms</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-file</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-mirror</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-basic-auth-extension</artifactId>
+          <version>${kafka.version}</version>
         </dependency>
       </dependencies>
     </profile>
