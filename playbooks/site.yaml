@@ -10,6 +10,7 @@ plays:
   - {play: ZooKeeper, component: zookeeper, hosts: all}
   - {play: Controllers, component: kafka-controller, hosts: all}
   - {play: Kafka, component: kafka, hosts: all}
+  - {play: Kafka Connect, component: kafka-connect, hosts: all}
   - {play: Kubernetes, component: kubeadm, hosts: all}
   - {play: Volumes on Kubernetes, component: kubernetes-storage, hosts: all}
   - {play: ZooKeeper on Kubernetes, component: kubernetes-zookeeper, hosts: all}

@@ -27,6 +27,7 @@ import io.groundwork.probe.cluster.UserQuotas;
 import io.groundwork.probe.connect.ConnectReader;
 import io.groundwork.probe.connect.ConnectorChanges;
 import io.groundwork.probe.connect.ConnectorWatch;
+import io.groundwork.probe.connect.WorkerGroupReader;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
 import io.groundwork.probe.moves.PreferredLeaders;
@@ -135,6 +136,9 @@ public final class QueryDispatcher {
     on(KafkaQuery.StoredVoters.class, (q, time) -> MetadataLogVoters.read(q.directory()));
     on(KafkaQuery.AddVoter.class, (q, time) -> controllers(q.controllers(), time).add(q));
     on(KafkaQuery.RemoveVoter.class, (q, time) -> controllers(q.controllers(), time).remove(q));
+    on(
+        KafkaQuery.Members.class,
+        (q, time) -> WorkerGroupReader.read(admin(q.brokers()), q.group(), time));
     on(KafkaQuery.UnregisterBroker.class, this::unregister);
     on(KafkaQuery.RoundTrip.class, (q, time) -> KafkaRoundTripper.run(q, time));
     on(

@@ -14,6 +14,7 @@ public sealed interface Answer
         Answer.AssignedPartitions,
         Answer.Layout,
         Answer.Quorum,
+        Answer.Members,
         Answer.Settings,
         Answer.OfflineDirectories,
         Answer.Throttled,
@@ -30,6 +31,13 @@ public sealed interface Answer
 
   /** Text from the live system, or the proof of a change. */
   record Text(String text) implements Answer {}
+
+  /**
+   * The members of a group; none if Kafka does not know it.
+   *
+   * @param clientsById the client id of each member, by the id that it got when it joined
+   */
+  record Members(boolean isRebalancing, Map<String, String> clientsById) implements Answer {}
 
   /** Texts by name, for example the data of znodes by path, or measured values by kind. */
   record Tree(Map<String, String> data) implements Answer {}

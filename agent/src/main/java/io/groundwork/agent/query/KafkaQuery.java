@@ -93,6 +93,10 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
   record Groups(String brokers, int names, int timeoutMillis)
       implements KafkaQuery, NodeQuery.ReadOnly {}
 
+  /** Reads a group of the classic protocol. Answered with {@link Answer.Members}. */
+  record Members(String brokers, String group, int timeoutMillis)
+      implements KafkaQuery, NodeQuery.ReadOnly {}
+
   /**
    * Makes a running controller a voter, as soon as it has caught up. A voter with the same id and
    * another directory id is removed first: its disk was replaced. Answered with the proof as {@link

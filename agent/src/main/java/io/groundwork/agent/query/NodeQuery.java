@@ -12,6 +12,7 @@ public sealed interface NodeQuery
         ReplicaQuery,
         ConnectQuery,
         KubernetesQuery,
+        PluginScan,
         RebootQuery,
         MigrationQuery,
         QuotaQuery,

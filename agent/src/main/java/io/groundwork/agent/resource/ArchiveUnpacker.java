@@ -4,22 +4,28 @@ import io.groundwork.agent.node.Node.Staging;
 import io.groundwork.agent.resource.archive.EntryName;
 import io.groundwork.agent.resource.archive.TarEntries;
 import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
- * Unpacks a tarball from the connection into a staging directory. Digest, decompression and tar are
- * processed in one pass. The content is not trusted, and becomes visible only after all of it was
- * verified.
+ * Unpacks a tarball or zip from the connection into a staging directory. Digest, decompression and
+ * tar are processed in one pass. The content is not trusted, and becomes visible only after all of
+ * it was verified.
  */
 final class ArchiveUnpacker {
   private static final int BUFFER = 1 << 16;
   private static final int MOST_ENTRIES = 200_000;
+  private static final byte[] ZIP = {'P', 'K', 3, 4};
 
   /**
    * Maximum ratio of unpacked to packed size. Real program archives stay far below; decompression
@@ -74,13 +80,52 @@ final class ArchiveUnpacker {
   }
 
   private void unpack(InputStream bytes) throws IOException {
-    InputStream plain = decompress(new BufferedInputStream(bytes, BUFFER));
+    BufferedInputStream buffered = new BufferedInputStream(bytes, BUFFER);
+    if (isZip(buffered)) {
+      unpackZip(buffered);
+      return;
+    }
+    InputStream plain = decompress(buffered);
     TarEntries tar = new TarEntries(plain);
     for (TarArchiveEntry entry = tar.next(); entry != null; entry = tar.next()) {
-      enforceLimits(entry);
+      addEntry();
+      addBytes(entry.getSize());
       unpackEntry(entry, tar.content());
     }
     refuseGarbage(plain);
+  }
+
+  private static boolean isZip(BufferedInputStream bytes) throws IOException {
+    bytes.mark(ZIP.length);
+    byte[] magic = bytes.readNBytes(ZIP.length);
+    bytes.reset();
+    return Arrays.equals(magic, ZIP);
+  }
+
+  /**
+   * A zip names sizes and modes only at its end, so bytes are counted, and no file is a program.
+   */
+  private void unpackZip(InputStream bytes) throws IOException {
+    ZipInputStream zip = new ZipInputStream(bytes);
+    InputStream content =
+        new FilterInputStream(zip) {
+          @Override
+          public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = super.read(buffer, offset, length);
+            addBytes(Math.max(0, count));
+            return count;
+          }
+        };
+    for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+      addEntry();
+      EntryName name = EntryName.of(entry.getName(), archive.strip());
+      if (entry.isDirectory()) {
+        tree.directory(name);
+      } else {
+        tree.file(name, false, entry.getTime(), content);
+      }
+      content.transferTo(OutputStream.nullOutputStream());
+    }
   }
 
   /** Chooses the format by the first bytes, since file names are not reliable. */
@@ -105,14 +150,17 @@ final class ArchiveUnpacker {
     return bytes;
   }
 
-  private void enforceLimits(TarArchiveEntry entry) throws IOException {
-    total += Math.max(0, entry.getSize());
+  private void addEntry() throws IOException {
     if (++entries > MOST_ENTRIES) {
       throw new IOException("it has more than " + MOST_ENTRIES + " entries");
     }
-    if (entry.getSize() < 0 || total > mostBytes()) {
+  }
+
+  private void addBytes(long count) throws IOException {
+    if (count < 0 || count > mostBytes() - total) {
       throw new IOException("its content exceeds " + mostBytes() + " bytes");
     }
+    total += count;
   }
 
   private long mostBytes() {
@@ -142,10 +190,7 @@ final class ArchiveUnpacker {
   private void refuseGarbage(InputStream plain) throws IOException {
     byte[] buffer = new byte[BUFFER];
     for (int n = plain.read(buffer); n >= 0; n = plain.read(buffer)) {
-      total += n;
-      if (total > mostBytes()) {
-        throw new IOException("its content exceeds " + mostBytes() + " bytes");
-      }
+      addBytes(n);
       for (int i = 0; i < n; i++) {
         if (buffer[i] != 0) {
           throw new IOException("it has unexpected data after its end");

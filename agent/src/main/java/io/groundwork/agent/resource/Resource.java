@@ -56,6 +56,7 @@ public sealed interface Resource
         KafkaResource,
         KafkaStorage,
         KafkaVoter,
+        KeyStores,
         ClusterDns,
         ClusterFilesDeleted,
         ContainerImages,

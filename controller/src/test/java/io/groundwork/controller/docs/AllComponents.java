@@ -46,7 +46,7 @@ final class AllComponents {
     return cluster
         .set("/components/baseline", "{time: chrony, time_servers: [ntp], limits: {nofile: 9000}}")
         .set("/components/node-exporter", "{version: 1.12.0, archive: /n.tgz, " + DIGEST + "}")
-        .set("/hosts/node1/roles", "[kafka, kafka-controller, node-exporter]");
+        .set("/hosts/node1/roles", "[kafka, kafka-controller, node-exporter, kafka-connect]");
   }
 
   private static PlanContextBuilder encrypted(PlanContextBuilder cluster, Path authority) {

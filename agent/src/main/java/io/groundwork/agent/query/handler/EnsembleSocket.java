@@ -1,7 +1,7 @@
 package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.query.EnsembleIdentity;
-import java.io.ByteArrayInputStream;
+import io.groundwork.agent.resource.files.PemText;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -9,13 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -24,8 +19,6 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Encrypts connections to ZooKeeper members, with the certificate of this host. */
 final class EnsembleSocket {
-  private static final String KEY_START = "-----BEGIN PRIVATE KEY-----";
-  private static final String KEY_END = "-----END PRIVATE KEY-----";
   private static final char[] NO_PASSWORD = {};
 
   private EnsembleSocket() {}
@@ -52,12 +45,8 @@ final class EnsembleSocket {
       String own = read(identity.keyPath());
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
-      store.setKeyEntry(
-          "host",
-          privateKey(own),
-          NO_PASSWORD,
-          certificates(own.substring(own.indexOf(KEY_END) + KEY_END.length())));
-      Certificate[] authorities = certificates(read(identity.authorityPath()));
+      store.setKeyEntry("host", PemText.privateKey(own), NO_PASSWORD, PemText.certificates(own));
+      Certificate[] authorities = PemText.certificates(read(identity.authorityPath()));
       for (int i = 0; i < authorities.length; i++) {
         store.setCertificateEntry("authority" + i, authorities[i]);
       }
@@ -82,27 +71,5 @@ final class EnsembleSocket {
     } catch (NoSuchFileException e) {
       throw new IOException(path + " does not exist on this host", e);
     }
-  }
-
-  private static PrivateKey privateKey(String pem) throws GeneralSecurityException {
-    int start = pem.indexOf(KEY_START);
-    int end = pem.indexOf(KEY_END);
-    if (start < 0 || end < start) {
-      throw new GeneralSecurityException("it has no private key");
-    }
-    byte[] key = Base64.getMimeDecoder().decode(pem.substring(start + KEY_START.length(), end));
-    return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
-  }
-
-  private static Certificate[] certificates(String pem) throws GeneralSecurityException {
-    byte[] bytes = pem.strip().getBytes(StandardCharsets.US_ASCII);
-    Certificate[] all =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(bytes))
-            .toArray(new Certificate[0]);
-    if (all.length == 0) {
-      throw new GeneralSecurityException("it has no certificate");
-    }
-    return all;
   }
 }

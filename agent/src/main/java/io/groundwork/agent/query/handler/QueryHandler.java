@@ -14,6 +14,7 @@ import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.FormerMemberSearch;
@@ -41,6 +42,7 @@ public final class QueryHandler implements AutoCloseable {
   private final Map<Class<?>, Function<NodeQuery, Answer>> handlers = new LinkedHashMap<>();
 
   private final ProbeProcess probe;
+  private final PluginScanner plugins = new PluginScanner(new SystemCommands());
   private final NfsMounts mounts = new NfsMounts(Path.of("/run"), new SystemCommands());
 
   /**
@@ -61,6 +63,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.MainProcess.class, q -> mainProcess(q.unit()));
     on(NodeQuery.Names.class, q -> DirectoryListing.of(q.directories(), new LiveView()));
     on(NodeQuery.Classes.class, q -> ClassSearch.answer(q));
+    on(PluginScan.class, q -> plugins.answer(q));
     on(
         NodeQuery.DiskUsage.class,
         q -> new DiskFree(new LiveView(), new SystemCommands()).answer(q));

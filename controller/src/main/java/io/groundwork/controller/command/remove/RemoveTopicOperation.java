@@ -8,6 +8,7 @@ import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.kafka.topics.TopicRemoval;
@@ -26,6 +27,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.bind.DidYouMean;
 import java.io.IOException;
@@ -59,6 +61,12 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     if (context.runInputs().inventory().with(Broker.NAME).isEmpty()) {
       throw invalid(
           "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
+    }
+    for (KafkaClientComponent client : KafkaClientComponent.all(planContext.inventory())) {
+      Refusal refusal = client.deletionBlockedBy(planContext, topic);
+      if (refusal != null) {
+        throw context.refuse(refusal.failure(null));
+      }
     }
     Brokers brokers =
         Brokers.of(planContext)

@@ -20,7 +20,7 @@ import java.util.List;
  * Computes the changes of a running cluster that take several steps, from what its members were
  * started with and what the inventory says. Controllers and brokers take part in each step.
  */
-final class KafkaTransitions {
+public final class KafkaTransitions {
   private KafkaTransitions() {}
 
   /** Returns the steps in their order; none if the cluster can change directly. */
@@ -45,7 +45,7 @@ final class KafkaTransitions {
   }
 
   /** Returns the name of the cluster: ZooKeeper's members belong to it as long as it uses them. */
-  static String cluster(Inventory inventory) {
+  public static String cluster(Inventory inventory) {
     return MigrationState.wanted(inventory).usesZooKeeper() ? ZooKeeper.NAME : Broker.NAME;
   }
 }

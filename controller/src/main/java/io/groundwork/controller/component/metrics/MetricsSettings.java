@@ -13,6 +13,8 @@ public record MetricsSettings(
         AgentJar jmxAgent,
     @Setting(doc = "Port for the metrics of a broker.", value = "7071") int kafkaPort,
     @Setting(doc = "Port for the metrics of a controller.", value = "7072") int controllerPort,
+    @Setting(doc = "Port for the metrics of a worker of Kafka Connect.", value = "7073")
+        int connectPort,
     @Setting(doc = "Port for the metrics of a ZooKeeper member.", value = "7070")
         int zookeeperPort) {
 

@@ -97,6 +97,9 @@ public final class SecurityComponent implements Component {
               .from(inventory.with(BROKER))
               .from(inventory.with(CONTROLLER))
               .from(inventory.with(ZOOKEEPER));
+      if (port.setting().equals("scram_port")) {
+        open = open.from(ServiceAccounts.hosts(inventory));
+      }
       required.add(port.forClients() ? open.fromClients() : open);
     }
     HostRequirements requirements =

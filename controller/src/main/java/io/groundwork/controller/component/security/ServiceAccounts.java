@@ -2,7 +2,9 @@ package io.groundwork.controller.component.security;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,5 +26,13 @@ public interface ServiceAccounts {
       }
     }
     return all;
+  }
+
+  /** Returns the hosts of all such components, which a broker's firewall must let in. */
+  static List<Host> hosts(Inventory inventory) {
+    return Components.of(inventory).stream()
+        .filter(ServiceAccounts.class::isInstance)
+        .flatMap(each -> inventory.with(each.schema().name()).stream())
+        .toList();
   }
 }

@@ -17,6 +17,7 @@ import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.process.AdvertisedNames;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.setting.PortConflict;
@@ -149,6 +150,7 @@ public final class ListenerValidation {
         RequiredPort.tcp("Kafka's port", settings.port())
             .from(brokers)
             .from(controllers)
+            .from(ServiceAccounts.hosts(inventory))
             .fromClients());
     new TreeMap<>(settings.listeners())
         .forEach(

@@ -56,8 +56,15 @@ public record TopicSettings(
     DELETE
   }
 
-  /** Returns the topics of the inventory by name. All brokers have the same. */
+  /** Returns the topics of the inventory by name, with those that its components need. */
   public static SortedMap<String, TopicSettings> of(Inventory inventory) {
+    SortedMap<String, TopicSettings> all = listed(inventory);
+    KafkaClientComponent.all(inventory).forEach(each -> all.putAll(each.topics(inventory)));
+    return all;
+  }
+
+  /** Returns the entries of kafka.topics. All brokers have the same. */
+  public static SortedMap<String, TopicSettings> listed(Inventory inventory) {
     return inventory.with(Broker.NAME).stream()
         .findFirst()
         .map(host -> new TreeMap<>(Broker.settings(host).topics()))

@@ -150,6 +150,14 @@ public record KafkaProcess(String service, Version version, String tmp) {
       List<String> jvmOptions,
       String classPath,
       String properties) {
+    List<String> arguments = javaOptions(heap, options, agent, jvmOptions);
+    arguments.addAll(List.of("-cp", classPath, "kafka.Kafka", properties));
+    return arguments;
+  }
+
+  /** Returns those of the {@link #arguments} that come before the class path. */
+  public List<String> javaOptions(
+      Heap heap, List<String> options, @Nullable JmxAgent agent, List<String> jvmOptions) {
     List<String> arguments = new ArrayList<>();
     arguments.add("-Xms" + heap);
     arguments.add("-Xmx" + heap);
@@ -162,10 +170,6 @@ public record KafkaProcess(String service, Version version, String tmp) {
     if (agent != null) {
       arguments.addAll(agent.jvmOptions());
     }
-    arguments.add("-cp");
-    arguments.add(classPath);
-    arguments.add("kafka.Kafka");
-    arguments.add(properties);
     return arguments;
   }
 }

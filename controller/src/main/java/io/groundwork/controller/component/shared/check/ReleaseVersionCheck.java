@@ -16,10 +16,16 @@ public final class ReleaseVersionCheck {
    * @param product as spelled in the top directory
    */
   public static void check(HostCheck check, ArchiveFile archive, String product, Version version) {
+    check(check, archive, product, product.replace('_', '-'), version);
+  }
+
+  /** Does the same for a component that runs another one's product. */
+  public static void check(
+      HostCheck check, ArchiveFile archive, String product, String component, Version version) {
     Pattern named =
         Pattern.compile(
             "(?<![0-9.])" + Pattern.quote(version.toString()) + "(?!\\.?[0-9]|-(alpha|beta|rc))");
-    String settings = "components." + product.replace('_', '-');
+    String settings = "components." + component;
     if (!archive.topDirectory().contains(product)) {
       check.error(
           archive.name() + " contains " + archive.topDirectory() + "/",

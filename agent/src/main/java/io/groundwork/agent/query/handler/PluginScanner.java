@@ -1,0 +1,134 @@
+package io.groundwork.agent.query.handler;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.PluginScan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Answers a {@link PluginScan} with Kafka's connect-plugin-path. That takes many seconds, so the
+ * review and the gate of a run share the result.
+ */
+final class PluginScanner {
+  private static final String TOOL = "org.apache.kafka.tools.ConnectPluginPath";
+  private static final String MANIFESTS = "META-INF/services/org.apache.kafka.";
+
+  private final CommandRunner commands;
+  private final Map<List<String>, String> listings = new ConcurrentHashMap<>();
+
+  PluginScanner(CommandRunner commands) {
+    this.commands = commands;
+  }
+
+  Answer answer(PluginScan query) {
+    List<String> needed = new ArrayList<>(List.of(query.javaHome(), query.kafkaHome()));
+    needed.addAll(query.plugins());
+    for (String directory : needed) {
+      if (!Files.isDirectory(Path.of(directory))) {
+        return new Answer.Text("not checked: " + directory + " is not installed");
+      }
+    }
+    try {
+      List<Path> jars = jarsOfConnect(query.kafkaHome());
+      if (jars.stream().noneMatch(jar -> name(jar).startsWith("connect-runtime"))) {
+        return new Answer.Failure(
+            query.kafkaHome()
+                + "/libs has no connect-runtime. Set kafka-connect.version and"
+                + " kafka-connect.archive to a complete release of Kafka",
+            true);
+      }
+      String listing = query.plugins().isEmpty() ? "" : listing(query);
+      return new Answer.Tree(
+          Map.of(PluginScan.LISTING, listing, PluginScan.BUILT_IN, builtIn(jars)));
+    } catch (IOException | UncheckedIOException e) {
+      return new Answer.Failure("the plug-ins cannot be scanned: " + e.getMessage(), true);
+    }
+  }
+
+  private String listing(PluginScan query) throws IOException {
+    List<String> command = command(query);
+    String known = listings.get(command);
+    if (known != null) {
+      return known;
+    }
+    CommandResult result = commands.run(Duration.ofMillis(query.timeoutMillis()), command);
+    List<String> lines =
+        result.output().lines().filter(line -> !line.isBlank() && !line.startsWith("\t")).toList();
+    if (!result.ok()) {
+      String last = lines.isEmpty() ? "" : ": " + lines.get(lines.size() - 1);
+      throw new IOException("Kafka's tool ended with exit code " + result.exitCode() + last);
+    }
+    String listing = String.join("\n", lines);
+    listings.put(command, listing);
+    return listing;
+  }
+
+  private static List<String> command(PluginScan query) {
+    String home = query.kafkaHome();
+    List<String> command = new ArrayList<>(List.of("runuser", "-u", query.user(), "--"));
+    command.addAll(
+        List.of(
+            query.javaHome() + "/bin/java",
+            "-Xmx1g",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            // Only the log says why a class does not load. Each release reads one of the two.
+            "-Dlog4j2.configurationFile=" + home + "/config/tools-log4j2.yaml",
+            Files.exists(Path.of(home, "config/tools-log4j2.yaml"))
+                ? "-Dlog4j.shutdownHookEnabled=false"
+                : "-Dlog4j.configuration=file:" + home + "/config/tools-log4j.properties",
+            "-cp",
+            home + "/libs/*",
+            TOOL,
+            "list"));
+    query.plugins().forEach(plugin -> command.addAll(List.of("--plugin-location", plugin)));
+    return command;
+  }
+
+  private static List<Path> jarsOfConnect(String home) throws IOException {
+    try (Stream<Path> files = Files.list(Path.of(home, "libs"))) {
+      return files.filter(file -> name(file).matches("(connect-|kafka-clients).*\\.jar")).toList();
+    }
+  }
+
+  private static String name(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+
+  /** Reads the manifests of Java's service loader, because the tool leaves these classes out. */
+  private static String builtIn(List<Path> jars) throws IOException {
+    Set<String> classes = new TreeSet<>();
+    for (Path jar : jars) {
+      try (ZipFile zip = new ZipFile(jar.toFile())) {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+          if (entry.getName().startsWith(MANIFESTS)) {
+            new String(zip.getInputStream(entry).readAllBytes(), UTF_8)
+                .lines()
+                .map(line -> line.replaceFirst("#.*", "").strip())
+                .filter(line -> !line.isEmpty())
+                .forEach(classes::add);
+          }
+        }
+      }
+    }
+    return String.join("\n", classes);
+  }
+}

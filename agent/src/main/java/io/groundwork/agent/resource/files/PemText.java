@@ -1,0 +1,45 @@
+package io.groundwork.agent.resource.files;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+
+/** Reads the keys and certificates that Groundwork issues. */
+public final class PemText {
+  private static final String KEY_START = "-----BEGIN PRIVATE KEY-----";
+  private static final String KEY_END = "-----END PRIVATE KEY-----";
+
+  private PemText() {}
+
+  /** Returns the EC key in a text. */
+  public static PrivateKey privateKey(String pem) throws GeneralSecurityException {
+    int start = pem.indexOf(KEY_START);
+    int end = pem.indexOf(KEY_END);
+    if (start < 0 || end < start) {
+      throw new GeneralSecurityException("it has no private key");
+    }
+    byte[] key = Base64.getMimeDecoder().decode(pem.substring(start + KEY_START.length(), end));
+    return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+  }
+
+  /** Returns the certificates in a text; if it has a key, those that follow the key. */
+  public static Certificate[] certificates(String pem) throws GeneralSecurityException {
+    int end = pem.indexOf(KEY_END);
+    String rest = end < 0 ? pem : pem.substring(end + KEY_END.length());
+    byte[] bytes = rest.strip().getBytes(StandardCharsets.US_ASCII);
+    Certificate[] all =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(bytes))
+            .toArray(new Certificate[0]);
+    if (all.length == 0) {
+      throw new GeneralSecurityException("it has no certificate");
+    }
+    return all;
+  }
+}

@@ -1,0 +1,240 @@
+package io.groundwork.controller.component.kafkaconnect;
+
+import com.google.auto.service.AutoService;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.MemberComponent.Metrics;
+import io.groundwork.controller.component.MemberComponent.Panel;
+import io.groundwork.controller.component.MemberExit;
+import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.kafka.KafkaTransitions;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
+import io.groundwork.controller.component.kafka.cluster.TopicSettings;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
+import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
+import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
+import io.groundwork.controller.component.kafkaconnect.worker.WorkerPhases;
+import io.groundwork.controller.component.kafkaconnect.worker.WorkerRecovery;
+import io.groundwork.controller.component.kafkaconnect.worker.WorkersCanStop;
+import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.metrics.MetricsSettings;
+import io.groundwork.controller.component.security.ServiceAccounts;
+import io.groundwork.controller.component.security.UserSettings;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.UnitSandbox;
+import io.groundwork.controller.report.Refusal;
+import io.groundwork.inventory.ComponentSchema;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Problems;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Installs the workers of Kafka Connect, in distributed mode, for the inventory's Kafka. */
+@AutoService(Component.class)
+public final class KafkaConnectComponent
+    implements MemberComponent, KafkaClientComponent, ServiceAccounts {
+  private static final String NAME = Worker.NAME;
+
+  @Override
+  public ComponentSchema schema() {
+    return new ComponentSchema(NAME, ConnectSettings.class, true, false, List.of("hosts", "jdk"));
+  }
+
+  @Override
+  public List<String> needs(Host host) {
+    return MetricsEndpoint.needs(host, schema().needs());
+  }
+
+  /** As a part of Kafka's cluster, workers change after the brokers, and stop before them. */
+  @Override
+  public String cluster(Inventory inventory) {
+    return KafkaTransitions.cluster(inventory);
+  }
+
+  @Override
+  public boolean isQuorum() {
+    return false;
+  }
+
+  /** Workers get no key of their host: see {@link WorkerIdentity}. */
+  @Override
+  public @Nullable String keyLine() {
+    return null;
+  }
+
+  @Override
+  public Metrics metrics(Host host) {
+    int port = MetricsSettings.of(host).connectPort();
+    return new Metrics(port, "connect_port", "kafka_connect_worker_tasks", true);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of(
+        new Panel(
+            "Tasks of Kafka Connect",
+            "short",
+            "sum by (state) (kafka_connect_tasks{$c})",
+            "{{state}}"),
+        new Panel(
+            "Records through connectors",
+            "ops",
+            "sum by (connector) (rate(kafka_connect_records_total{$c}[5m]))",
+            "{{connector}}"));
+  }
+
+  @Override
+  public void validate(Inventory inventory, Problems problems) {
+    new ConnectValidation(inventory, problems).check();
+  }
+
+  @Override
+  public HostRequirements requirements(Inventory inventory, Host host) {
+    ConnectSettings settings = Worker.settings(host);
+    List<String> data = List.of(Worker.DATA);
+    HostRequirements requirements =
+        new HostRequirements()
+            .data(data)
+            .properties(settings.properties())
+            .heap(settings.heap().bytes())
+            .ports(
+                List.of(
+                    RequiredPort.tcp("Kafka Connect's port", settings.port())
+                        .from(inventory.with(NAME))))
+            .evidence(data)
+            .evidence(Worker.evidence())
+            .evidence(List.of(Facts.SERVICE_LOCALES))
+            .evidence(UnitSandbox.evidence(Worker.UNIT, data))
+            .probe();
+    // Without a broker the inventory is invalid, which the validation reports.
+    if (!inventory.with(Broker.NAME).isEmpty()) {
+      WorkerRelease release = WorkerRelease.of(inventory, host);
+      requirements
+          .archive(release.archive())
+          .evidence(ProgramDirectory.evidence(release.product()));
+    }
+    PluginSet.archives(host).forEach(requirements::archive);
+    return requirements;
+  }
+
+  @Override
+  public Map<String, TopicSettings> topics(Inventory inventory) {
+    return inventory.with(NAME).isEmpty()
+        ? Map.of()
+        : Stream.of(WorkerTopic.values())
+            .collect(Collectors.toMap(WorkerTopic::topic, each -> each.settings(inventory)));
+  }
+
+  /** Workers whose role was taken out of the inventory still need their topics while they run. */
+  @Override
+  public @Nullable Refusal deletionBlockedBy(PlanContext planContext, String topic) {
+    boolean hasWorkers =
+        !planContext.inventory().with(NAME).isEmpty()
+            || planContext.facts().values().stream().anyMatch(Worker::isRunning);
+    return WorkerTopic.named(topic)
+        .filter(each -> hasWorkers)
+        .map(
+            each ->
+                new Refusal(
+                    "topic " + topic + " not deleted",
+                    "Kafka Connect keeps " + each.content() + " in it",
+                    "To give Connect up, first run 'groundwork reset --only kafka-connect', and delete the role from the inventory."))
+        .orElse(null);
+  }
+
+  @Override
+  public Map<String, UserSettings> accounts(Inventory inventory) {
+    return inventory.with(NAME).isEmpty()
+        ? Map.of()
+        : Map.of(WorkerIdentity.USER, WorkerIdentity.account(inventory));
+  }
+
+  @Override
+  public void preflight(PlanContext planContext, Findings findings) {
+    new ConnectPreflight(planContext, findings).check();
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return Workers.of(planContext)
+        .<LiveChecks>map(workers -> new ConnectLiveChecks(workers, plugins(planContext, workers)))
+        .orElse(LiveChecks.NONE);
+  }
+
+  @Override
+  public List<Phase> phases(PlanContext planContext) {
+    return Workers.of(planContext).map(workers -> phases(planContext, workers)).orElse(List.of());
+  }
+
+  private static List<Phase> phases(PlanContext planContext, Workers workers) {
+    List<Phase> beforeRestarts = List.of(plugins(planContext, workers).phase());
+    List<Phase> afterStart = List.of();
+    return new WorkerPhases(planContext, workers).all(beforeRestarts, afterStart);
+  }
+
+  private static PluginChecks plugins(PlanContext planContext, Workers workers) {
+    return new PluginChecks(planContext, workers, Map.of());
+  }
+
+  /** A worker that returns would get tasks whose classes it lacks. */
+  @Override
+  public @Nullable String changeBlockedBy(PlanContext planContext) {
+    boolean lacksWorker =
+        planContext.inventory().with(NAME).stream().anyMatch(planContext::isUnreachable);
+    boolean getsPlugins =
+        planContext.hostsWith(NAME).stream()
+            .map(host -> Worker.of(planContext, host))
+            .anyMatch(
+                worker ->
+                    worker.started().exists()
+                        && !PluginSet.startedNames(worker)
+                            .containsAll(worker.settings().plugins().keySet()));
+    return lacksWorker && getsPlugins ? "all workers must take part when a plug-in is added" : null;
+  }
+
+  @Override
+  public List<Gate> stopGates(PlanContext planContext, Set<String> hosts) {
+    return Workers.of(planContext).stream()
+        .filter(workers -> workers.all().stream().anyMatch(each -> hosts.contains(each.name())))
+        .filter(workers -> workers.all().size() > 1)
+        .<Gate>map(workers -> new WorkersCanStop(workers, hosts))
+        .toList();
+  }
+
+  @Override
+  public MemberRecovery recovery(Inventory inventory, PlanContext rest, Host host) {
+    return new WorkerRecovery(rest);
+  }
+
+  @Override
+  public MemberExit exit(PlanContext all, PlanContext rest, Host host) {
+    return new WorkerRecovery(rest).exit(host);
+  }
+
+  @Override
+  public List<String> endpoints(PlanContext planContext) {
+    return Workers.of(planContext).stream()
+        .map(workers -> workers.reachable().stream().map(Worker::url).toList())
+        .map(urls -> "Kafka Connect  " + String.join(",", urls))
+        .toList();
+  }
+}

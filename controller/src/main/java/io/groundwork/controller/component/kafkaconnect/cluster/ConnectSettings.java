@@ -1,0 +1,40 @@
+package io.groundwork.controller.component.kafkaconnect.cluster;
+
+import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.value.Heap;
+import io.groundwork.inventory.value.Version;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of Kafka Connect in the inventory. */
+public record ConnectSettings(
+    @Setting(doc = "Kafka release of the workers, 3.9 or later. Default: that of kafka.")
+        @Nullable Version version,
+    @Setting(
+            doc =
+                "Apache's binary tarball: a path, or a file: or https: URL. Default: that of kafka.")
+        @Nullable String archive,
+    @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
+    @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
+    @Setting(doc = "Port of the REST interface.", value = "8083") int port,
+    @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g") Heap heap,
+    @Setting(doc = "Additional JVM options, for example [-Xss1m].", value = "[]")
+        List<String> jvmOptions,
+    @Setting(doc = "Additional lines of worker.properties, by name.", value = "{}")
+        Map<String, String> properties,
+    @Setting(
+            doc = "Plug-ins by name: {debezium: {archive: debezium-postgres.tar.gz, sha512: …}}.",
+            value = "{}")
+        Map<String, PluginArchive> plugins) {
+
+  /** The file of a plug-in. */
+  public record PluginArchive(
+      @Setting(
+              doc = "A tar.gz, zip or jar: a path, or a file: or https: URL.",
+              required = true,
+              elsewhere = {"file", "url", "path"})
+          String archive,
+      @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256) {}
+}

@@ -1,0 +1,104 @@
+package io.groundwork.controller.component.kafkaconnect.cluster;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.inventory.Host;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * All workers, sorted by name, and the Kafka that they serve.
+ *
+ * @param reachable those whose hosts can be reached in this run, at least one
+ */
+public record Workers(List<Worker> all, List<Worker> reachable, Brokers brokers) {
+  /** Their group in Kafka. Like their topics, it does not follow the name of the cluster. */
+  public static final String GROUP = "groundwork-connect";
+
+  private static final Function<PlanContext, Optional<Workers>> READ = Workers::read;
+
+  /** Returns the workers; empty if none can be reached, or if {@link Brokers#of} is empty. */
+  public static Optional<Workers> of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static Optional<Workers> read(PlanContext planContext) {
+    if (planContext.hostsWith(Worker.NAME).isEmpty()) {
+      return Optional.empty();
+    }
+    return Brokers.of(planContext).map(brokers -> read(planContext, brokers));
+  }
+
+  private static Workers read(PlanContext planContext, Brokers brokers) {
+    List<Worker> all =
+        planContext.inventory().with(Worker.NAME).stream()
+            .filter(planContext::takesPart)
+            .sorted(Comparator.comparing(Host::name))
+            .map(host -> Worker.of(planContext, host))
+            .toList();
+    return new Workers(
+        all,
+        all.stream().filter(each -> !planContext.isUnreachable(each.host())).toList(),
+        brokers);
+  }
+
+  public Worker on(String host) {
+    return all.stream()
+        .filter(each -> each.name().equals(host))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(host + " is not a worker"));
+  }
+
+  public Worker.Login login() {
+    return all.get(0).login();
+  }
+
+  /** Returns the reachable workers that listened when the facts were read. */
+  public List<Worker> running() {
+    return reachable.stream().filter(Worker::isRunning).toList();
+  }
+
+  /** Returns the worker to ask: one that runs, if there is one. */
+  public Worker queried() {
+    return running().stream().findFirst().orElse(reachable.get(0));
+  }
+
+  /** Returns the addresses at which workers and connectors reach Kafka, separated by commas. */
+  public String bootstrapServers() {
+    return brokers.all().stream()
+        .map(
+            broker ->
+                IpAddresses.endpoint(
+                    broker.host().address(),
+                    login() == Worker.Login.SCRAM
+                        ? KafkaListeners.settings(broker.host()).scramPort()
+                        : broker.settings().port()))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns the connectors as the first worker that answers knows them, or the last failure. */
+  public Answer connectors(NodeQueries nodeQueries) {
+    Answer answer = new Answer.Failure("no worker can be reached", false);
+    for (Worker worker : reachable) {
+      answer = worker.ask(nodeQueries, at -> new ConnectQuery.Connectors(at, Worker.MILLIS));
+      if (answer instanceof ConnectAnswer.Connectors) {
+        break;
+      }
+    }
+    return answer;
+  }
+
+  public List<Gate.Suspect> suspects() {
+    return reachable.stream().map(Worker::suspect).toList();
+  }
+}

@@ -1,0 +1,227 @@
+package io.groundwork.controller.component.kafkaconnect.plugins;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.PluginScan;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Passes when the Java and the Kafka that workers are about to start with can load their plug-ins,
+ * and find every class that a connector needs, whether the inventory lists it or not.
+ *
+ * @param alike workers that get this set; the first one that has it installed is asked
+ * @param connectors the settings of the inventory's connectors, by name
+ */
+record PluginsLoad(
+    Workers workers,
+    List<Worker> alike,
+    PluginSet plugins,
+    HostJdk jdk,
+    Map<String, Map<String, String>> connectors)
+    implements Gate {
+  private static final int MILLIS = 600_000;
+
+  @Override
+  public String name() {
+    return "plug-ins load";
+  }
+
+  @Override
+  public String component() {
+    return Worker.NAME;
+  }
+
+  @Override
+  public boolean isPrecondition() {
+    return true;
+  }
+
+  @Override
+  public Duration timeout() {
+    return Duration.ZERO;
+  }
+
+  @Override
+  public Verdict check(NodeQueries nodeQueries) {
+    Answer answer = scan(nodeQueries);
+    if (!(answer instanceof Answer.Tree tree)) {
+      return Verdict.ofText(answer);
+    }
+    List<Refusal> refusals = refusals(PluginListing.parse(tree), nodeQueries);
+    if (refusals.isEmpty()) {
+      String names =
+          plugins.isEmpty() ? "built-in ones" : String.join(", ", plugins.byName().keySet());
+      return new Verdict.Pass(names + " with " + runtime());
+    }
+    return new Verdict.Never(
+        refusals.stream()
+                .map(each -> each.what() + ": " + each.why() + ". " + each.next())
+                .collect(Collectors.joining(" "))
+            + " No worker was stopped");
+  }
+
+  /** Reports the same before the first change, if everything is installed already. */
+  void report(NodeQueries nodeQueries, Findings findings) {
+    // Without a result, the gate decides.
+    if (scan(nodeQueries) instanceof Answer.Tree tree) {
+      refusals(PluginListing.parse(tree), nodeQueries)
+          .forEach(
+              each ->
+                  findings.add(
+                      Finding.error(
+                          null, "connect-plugins", each.what(), each.why(), each.next())));
+    }
+  }
+
+  /** Returns a text if no worker has the set, as with --limit or before it is unpacked. */
+  private Answer scan(NodeQueries nodeQueries) {
+    List<String> directories = plugins.byName().keySet().stream().map(plugins::directory).toList();
+    Answer answer = new Answer.Text("not checked");
+    for (int i = 0; i < alike.size() && answer instanceof Answer.Text; i++) {
+      Worker worker = alike.get(i);
+      answer =
+          nodeQueries.ask(
+              worker.name(),
+              new PluginScan(Worker.NAME, jdk.home(), worker.home(), directories, MILLIS));
+    }
+    return answer;
+  }
+
+  private String runtime() {
+    return "Kafka " + alike.get(0).release().version() + " on Java " + jdk.feature();
+  }
+
+  private List<Refusal> refusals(PluginListing listing, NodeQueries nodeQueries) {
+    List<Refusal> refusals = new ArrayList<>();
+    plugins.byName().keySet().forEach(name -> unusable(name, listing).ifPresent(refusals::add));
+
+    List<String> available = new ArrayList<>(listing.builtIn());
+    listing.rows().stream()
+        .filter(row -> listing.isUsable(row) && (row.hasManifest() || !needsManifests()))
+        .forEach(row -> available.add(row.className()));
+    Predicate<UsedClass> isMissing = used -> available.stream().noneMatch(used::means);
+
+    List<UsedClass> lost = inUse(nodeQueries).stream().filter(isMissing).toList();
+    for (UsedClass used : lost) {
+      refusals.add(
+          new Refusal(
+              used.user() + " would lose the class " + used.name() + " (" + used.setting() + ")",
+              whyMissing(used, listing),
+              "Keep a plug-in that has it. Or first change the connector with the present plug-ins, or remove it."));
+    }
+    for (UsedClass used : wanted()) {
+      if (isMissing.test(used) && !lost.contains(used)) {
+        String nearest = used.nearest(available);
+        refusals.add(
+            new Refusal(
+                used.user() + ": " + used.setting() + " names the unknown class " + used.name(),
+                whyMissing(used, listing),
+                nearest == null
+                    ? "Add its plug-in to kafka-connect.plugins."
+                    : "Did you mean " + nearest + "?"));
+      }
+    }
+    return refusals;
+  }
+
+  private Optional<Refusal> unusable(String name, PluginListing listing) {
+    String directory = plugins.directory(name);
+    String setting = PluginSet.setting(name) + ".archive";
+    OptionalInt java = listing.neededJava(directory);
+    if (java.isPresent()) {
+      return Optional.of(PluginSet.newerJava(name, java.getAsInt(), jdk));
+    }
+    if (!listing.usableIn(directory).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        listing
+            .cause(directory)
+            .map(
+                cause ->
+                    new Refusal(
+                        "plug-in " + name + " does not load with " + runtime(),
+                        cause,
+                        "Set "
+                            + setting
+                            + " to a complete release for this Kafka, or set kafka-connect.version to one that it supports."))
+            .orElseGet(
+                () ->
+                    new Refusal(
+                        "plug-in " + name + " has no class that Connect can use",
+                        "plug-ins do not see each other, so a library alone is of no use",
+                        "Set "
+                            + setting
+                            + " to an archive with the connector and all its libraries.")));
+  }
+
+  private boolean needsManifests() {
+    return "service_load"
+        .equalsIgnoreCase(alike.get(0).settings().properties().get(Worker.DISCOVERY));
+  }
+
+  private String whyMissing(UsedClass used, PluginListing listing) {
+    return listing.rows().stream()
+        .filter(row -> used.means(row.className()))
+        .findFirst()
+        .map(
+            row ->
+                listing.isUsable(row)
+                    ? "it has no manifest, which " + Worker.DISCOVERY + " requires"
+                    : "it does not load with "
+                        + runtime()
+                        + listing.cause(row).map(cause -> ": " + cause).orElse(""))
+        .orElse("neither Kafka nor a plug-in of the inventory has it");
+  }
+
+  private List<UsedClass> wanted() {
+    List<UsedClass> used =
+        new ArrayList<>(
+            UsedClass.in("kafka-connect.properties", alike.get(0).settings().properties()));
+    connectors.forEach(
+        (name, settings) -> used.addAll(UsedClass.in("connector " + name, settings)));
+    return used;
+  }
+
+  /**
+   * Returns the classes of the cluster's connectors that are not stopped. A class that the workers
+   * lack already cannot be lost. If no worker answers, no connector is known to run.
+   */
+  private List<UsedClass> inUse(NodeQueries nodeQueries) {
+    List<UsedClass> used = new ArrayList<>();
+    if (!workers.running().isEmpty()
+        && workers.connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
+      present
+          .byName()
+          .forEach(
+              (name, state) -> {
+                if (state.connector().state() != ConnectorState.State.STOPPED) {
+                  used.addAll(UsedClass.in("connector " + name, state.settings()));
+                }
+              });
+      if (workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
+          instanceof ConnectAnswer.Plugins loaded) {
+        used.removeIf(each -> loaded.all().stream().noneMatch(p -> each.means(p.className())));
+      }
+    }
+    return used;
+  }
+}

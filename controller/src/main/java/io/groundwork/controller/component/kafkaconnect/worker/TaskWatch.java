@@ -1,0 +1,139 @@
+package io.groundwork.controller.component.kafkaconnect.worker;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectorState.Instance;
+import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.report.Format;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows connectors and tasks through one rolling restart. Before the first worker stops, it
+ * records those that do not run; they never block. All others must run on a member of the group
+ * again after each restart, for some seconds, because a task may fail right after its start.
+ */
+final class TaskWatch {
+  private static final Duration STEADY = Duration.ofSeconds(3);
+
+  /** How long a task that is starting at the first look may take to count as running. */
+  private static final Duration SETTLING = Duration.ofSeconds(30);
+
+  private final Workers workers;
+  private final LongSupplier nanos;
+
+  private @Nullable Long firstLook;
+
+  /** Null before the record is made. */
+  private @Nullable Set<String> idleBefore;
+
+  private List<Object> lastSeen = List.of();
+  private long steadyFrom;
+
+  TaskWatch(Workers workers, LongSupplier nanos) {
+    this.workers = workers;
+    this.nanos = nanos;
+  }
+
+  synchronized boolean hasBegun() {
+    return idleBefore != null;
+  }
+
+  /** Looks at the tasks once. The first verdict that passes makes the record. */
+  synchronized Verdict check(WorkerGroup group, NodeQueries nodeQueries) {
+    Answer answer = workers.connectors(nodeQueries);
+    if (!(answer instanceof ConnectAnswer.Connectors connectors)) {
+      return new Verdict.NotYet(Verdict.closed(answer).why());
+    }
+    Map<String, Instance> working = instances(connectors);
+    Map<String, Instance> idle = new TreeMap<>(working);
+    idle.values().removeIf(each -> works(each, group));
+    working.keySet().removeAll(idle.keySet());
+    // A restarted worker has another id in the group, even if it gets the same tasks.
+    List<Object> seen = List.of(group, working);
+    long now = nanos.getAsLong();
+
+    if (idleBefore == null) {
+      firstLook = firstLook == null ? now : firstLook;
+      boolean isSettled = idle.values().stream().allMatch(each -> each.state() == State.FAILED);
+      if (!isSettled && now - firstLook < SETTLING.toNanos()) {
+        return waiting(idle);
+      }
+      idleBefore = Set.copyOf(idle.keySet());
+      lastSeen = seen;
+      steadyFrom = now;
+    }
+    idle.keySet().removeAll(idleBefore);
+    working.keySet().removeAll(idleBefore);
+    if (!seen.equals(lastSeen)) {
+      lastSeen = seen;
+      steadyFrom = working.isEmpty() ? now : now + STEADY.toNanos();
+    }
+    if (!idle.isEmpty()) {
+      return failure(idle).orElseGet(() -> waiting(idle));
+    }
+    return now - steadyFrom < 0
+        ? new Verdict.NotYet("the tasks have only just started")
+        : new Verdict.Pass(proof(working.keySet(), idleBefore));
+  }
+
+  private static Map<String, Instance> instances(ConnectAnswer.Connectors connectors) {
+    Map<String, Instance> all = new TreeMap<>();
+    connectors
+        .byName()
+        .forEach(
+            (name, state) -> {
+              if (state.connector().state() != State.STOPPED) {
+                all.put("connector " + name, state.connector());
+                for (int id = 0; id < state.tasks().size(); id++) {
+                  all.put("task " + id + " of " + name, state.tasks().get(id));
+                }
+              }
+            });
+    return all;
+  }
+
+  private static boolean works(Instance instance, WorkerGroup group) {
+    return (instance.state() == State.RUNNING || instance.state() == State.PAUSED)
+        && instance.worker() != null
+        && group.has(instance.worker());
+  }
+
+  private static Optional<Verdict> failure(Map<String, Instance> idle) {
+    return idle.entrySet().stream()
+        .filter(each -> each.getValue().state() == State.FAILED)
+        .findFirst()
+        .map(
+            each ->
+                new Verdict.Never(
+                    "%s ran before the restart, and has failed on %s: %s. No further worker restarts. Take the change back, or run the command again to go on without it"
+                        .formatted(
+                            each.getKey(),
+                            each.getValue().worker(),
+                            Objects.requireNonNullElse(
+                                each.getValue().cause(), "no cause is stored"))));
+  }
+
+  private static Verdict waiting(Map<String, Instance> idle) {
+    return new Verdict.NotYet("not running yet: " + Format.shortList(List.copyOf(idle.keySet())));
+  }
+
+  private static String proof(Set<String> working, Set<String> idleBefore) {
+    int tasks = (int) working.stream().filter(name -> name.startsWith("task ")).count();
+    return Format.count(tasks, "task")
+        + " running"
+        + (idleBefore.isEmpty()
+            ? ""
+            : "; not running before: " + Format.shortList(idleBefore.stream().sorted().toList()));
+  }
+}

@@ -1,0 +1,62 @@
+package io.groundwork.controller.component.kafkaconnect.worker;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The workers that Kafka lists in their group. Only these run tasks: the state that a worker has
+ * stored stays as it is when that worker is lost.
+ */
+record WorkerGroup(Answer.Members members) {
+  /** Begins a worker's client id, before the address of its REST port. */
+  private static final String CLIENT = "connect-";
+
+  /**
+   * Reads the group.
+   *
+   * @throws UnreadableException if Kafka does not answer, or while the workers share out the tasks
+   */
+  static WorkerGroup read(Workers workers, NodeQueries nodeQueries) throws UnreadableException {
+    Brokers brokers = workers.brokers();
+    Answer answer =
+        nodeQueries.ask(
+            brokers.queryHost(),
+            new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.MILLIS));
+    if (!(answer instanceof Answer.Members members)) {
+      throw new UnreadableException(Verdict.closed(answer).why());
+    }
+    if (members.isRebalancing()) {
+      throw new UnreadableException("the workers are sharing out the tasks");
+    }
+    return new WorkerGroup(members);
+  }
+
+  boolean has(Worker worker) {
+    return worker.endpoints().stream().anyMatch(at -> has(at.address()));
+  }
+
+  /** Checks for the worker with this address and port. */
+  boolean has(String address) {
+    return members.clientsById().containsValue(CLIENT + address);
+  }
+
+  /** Returns the addresses of the members that are none of these workers. */
+  List<String> others(List<Worker> workers) {
+    Set<String> others = new TreeSet<>();
+    members
+        .clientsById()
+        .values()
+        .forEach(client -> others.add(client.replaceFirst("^" + CLIENT, "")));
+    workers.forEach(worker -> worker.endpoints().forEach(at -> others.remove(at.address())));
+    return List.copyOf(others);
+  }
+}

@@ -1,0 +1,150 @@
+package io.groundwork.controller.component.kafkaconnect.worker;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeTrials;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.Templates;
+import io.groundwork.controller.component.TrialGate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.process.KafkaProcess;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
+import io.groundwork.controller.component.metrics.JmxAgent;
+import io.groundwork.controller.component.metrics.MetricsEndpoint;
+import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.service.JavaUnitBuilder;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
+import io.groundwork.controller.component.shared.service.TarballService;
+import io.groundwork.controller.component.shared.service.UnitSandbox;
+import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.report.Format;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Defines what is installed on workers, and in which order: see {@link #all}. */
+public record WorkerPhases(PlanContext planContext, Workers workers) {
+  private static final String NAME = Worker.NAME;
+  private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
+
+  /**
+   * Returns all phases.
+   *
+   * @param beforeRestarts further phases before any worker gets new files
+   * @param afterStart further phases once all workers run
+   */
+  public List<Phase> all(List<Phase> beforeRestarts, List<Phase> afterStart) {
+    Map<String, TarballService> services = new LinkedHashMap<>();
+    List<Gate> gates = new ArrayList<>();
+    for (Worker worker : workers.reachable()) {
+      services.put(worker.name(), service(worker));
+      gates.add(new WorkerServing(worker));
+      MetricsEndpoint.addGate(worker.host(), NAME, gates);
+    }
+    TaskWatch watch = new TaskWatch(workers, System::nanoTime);
+    gates.add(new WorkersJoined(workers));
+    gates.add(new TasksResumed(workers, watch));
+    gates.add(new LeaderReached(workers));
+    return TopicPhases.insertBeforeRestarts(
+        beforeRestarts,
+        TarballService.phases(
+            NAME, services, new WorkerRollingRestart(workers, watch), gates, afterStart));
+  }
+
+  private TarballService service(Worker worker) {
+    WorkerRelease release = worker.release();
+    KafkaProcess process = new KafkaProcess(NAME, release.version());
+    PluginSet plugins = PluginSet.of(planContext, worker);
+    JmxAgent agent = JmxAgent.of(planContext, worker.host(), NAME);
+
+    List<Resource> files = new ArrayList<>();
+    files.add(WorkerProperties.file(planContext.inventory(), workers, worker, plugins));
+    files.add(
+        new File(
+            process.logConfigPath(), process.logConfig().content(), "root", NAME, "0640", false));
+    if (agent != null) {
+      String rules = Templates.render("kafkaconnect/jmx.yaml", agent);
+      files.add(new File(agent.configPath(), rules, "root", "root", "0644", false));
+    }
+    if (worker.host().has(SecuritySettings.NAME)) {
+      files.addAll(WorkerIdentity.files(planContext.inventory(), worker.host()));
+    }
+    ArchiveFile archive = planContext.archive(release.archive().location());
+    return new TarballService(
+            NAME, release.version(), archive, unit(worker, process, plugins, agent))
+        .sharingProgram(release.product())
+        .data(List.of(Worker.DATA))
+        .directories(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)))
+        .configuration(files)
+        .takingOver(worker.facts());
+  }
+
+  private ServiceUnit unit(
+      Worker worker, KafkaProcess process, PluginSet plugins, @Nullable JmxAgent agent) {
+    ConnectSettings settings = worker.settings();
+    List<String> inputs = new ArrayList<>(process.inputs(Worker.PROPERTIES, agent));
+    if (worker.login() == Worker.Login.SCRAM) {
+      inputs.addAll(WorkerIdentity.INPUTS);
+    }
+    List<String> arguments =
+        process.javaOptions(
+            settings.heap(),
+            List.of(plugins.option()),
+            agent,
+            process.withLanguage(worker.facts(), settings.jvmOptions()));
+    arguments.addAll(List.of("-cp", worker.home() + "/libs/*", MAIN, Worker.PROPERTIES));
+    return new JavaUnitBuilder(NAME, NAME)
+        .describedAs("Kafka Connect worker", "https://kafka.apache.org/documentation/#connect")
+        .after(worker.host().has(Broker.NAME) ? List.of(Broker.UNIT) : List.of())
+        .java(HostJdk.of(planContext, worker.host()).home(), process.tmp())
+        .data(List.of(Worker.DATA))
+        .inputs(inputs)
+        .arguments(arguments)
+        .sandbox(
+            UnitSandbox.lines(
+                worker.facts(),
+                Worker.UNIT,
+                List.of(Worker.DATA),
+                JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
+        .build(plugins.digests());
+  }
+
+  /** Passes when each worker can forward a request to the leader, as every change needs. */
+  private record LeaderReached(Workers workers) implements WorkersGate, TrialGate {
+    @Override
+    public String name() {
+      return "workers reach their leader";
+    }
+
+    @Override
+    public Verdict attempt(NodeTrials nodeTrials) {
+      for (Worker worker : workers.reachable()) {
+        Answer answer =
+            worker.ask(
+                at ->
+                    nodeTrials.attempt(
+                        worker.name(), new ConnectQuery.ReachLeader(at, Worker.MILLIS)));
+        if (!(answer instanceof Answer.Text)) {
+          return new Verdict.NotYet(worker.name() + ": " + Verdict.closed(answer).why());
+        }
+      }
+      return new Verdict.Pass(
+          Format.shortList(workers.reachable().stream().map(Worker::name).toList()));
+    }
+  }
+}

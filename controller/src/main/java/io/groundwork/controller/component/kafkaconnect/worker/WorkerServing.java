@@ -1,0 +1,84 @@
+package io.groundwork.controller.component.kafkaconnect.worker;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.StartupProgress;
+import io.groundwork.controller.component.Gate.Suspect;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.inventory.value.Version;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Passes when a worker has read its topics, has joined its group, and has the right version. */
+record WorkerServing(Worker worker) implements Gate, Gate.StartupProgress {
+
+  @Override
+  public String name() {
+    return "worker serving";
+  }
+
+  @Override
+  public String component() {
+    return Worker.NAME;
+  }
+
+  @Override
+  public String host() {
+    return worker.name();
+  }
+
+  @Override
+  public Duration timeout() {
+    return Duration.ofMinutes(3);
+  }
+
+  @Override
+  public Suspect suspect() {
+    return worker.suspect();
+  }
+
+  @Override
+  public List<String> probeHosts() {
+    return List.of(worker.name());
+  }
+
+  @Override
+  public Verdict check(NodeQueries nodeQueries) {
+    Answer answer = worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.MILLIS));
+    if (!(answer instanceof ConnectAnswer.Healthy healthy)) {
+      return new Verdict.NotYet(Verdict.closed(answer).why());
+    }
+    // A worker that --limit leaves out keeps its version. Its service has drift until it restarts.
+    Version wanted = worker.release().version();
+    return Stream.of(wanted, worker.startedVersion())
+            .anyMatch(version -> version != null && version.toString().equals(healthy.version()))
+        ? new Verdict.Pass("version " + healthy.version())
+        : new Verdict.NotYet("version " + healthy.version() + " answers, not " + wanted);
+  }
+
+  @Override
+  public StartupProgress startupProgress() {
+    return this;
+  }
+
+  /** A worker reads all jars of its plug-ins, and all three topics. */
+  @Override
+  public Duration maxDuration() {
+    return Duration.ofMinutes(30);
+  }
+
+  @Override
+  public String describeProgress(String words) {
+    return "";
+  }
+
+  @Override
+  public boolean isComplete(NodeQueries nodeQueries) {
+    return check(nodeQueries) instanceof Verdict.Pass;
+  }
+}
