@@ -59,16 +59,17 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
     /**
      * Returns the query for a connector that has just been changed.
      *
-     * @param showsFormerFailure whether it had failed, and the change does not reset that state
+     * @param mayShowFormerFailure whether its former tasks may have failed, and the change does not
+     *     reset their state
      */
     public static Await after(
         RestEndpoint worker,
         String name,
         Target state,
         boolean needsTask,
-        boolean showsFormerFailure) {
+        boolean mayShowFormerFailure) {
       return new Await(
-          worker, name, state, needsTask, 4000, showsFormerFailure ? 30_000 : 0, 120_000);
+          worker, name, state, needsTask, 4000, mayShowFormerFailure ? 20_000 : 0, 120_000);
     }
   }
 

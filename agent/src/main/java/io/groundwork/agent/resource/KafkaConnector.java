@@ -35,7 +35,6 @@ public record KafkaConnector(
     String unit,
     List<RestEndpoint> ports,
     String name,
-    Part part,
     Map<String, String> settings,
     Target state,
     boolean needsTask)
@@ -47,16 +46,6 @@ public record KafkaConnector(
   private static final int READ_MILLIS = 15_000;
   private static final int CHANGE_MILLIS = 120_000;
 
-  /** Which differences the resource covers. */
-  public enum Part {
-    /**
-     * Only these settings of a connector that exists. It must have them before its workers restart
-     * with another protocol.
-     */
-    LOGIN,
-    ALL
-  }
-
   /**
    * What a worker has answered.
    *
@@ -66,7 +55,7 @@ public record KafkaConnector(
 
   @Override
   public String id() {
-    return (part == Part.ALL ? "connector " : "login of connector ") + name;
+    return "connector " + name;
   }
 
   @Override
@@ -88,12 +77,11 @@ public record KafkaConnector(
     if (needsState(present)) {
       drift.add(new Difference(STATE, present.connector().state().word(), state.state().word()));
     }
-    Map<String, String> wanted = wanted(present);
-    TreeSet<String> keys = new TreeSet<>(wanted.keySet());
+    TreeSet<String> keys = new TreeSet<>(settings.keySet());
     keys.addAll(present.settings().keySet());
     for (String key : keys) {
       String seen = present.settings().get(key);
-      String value = wanted.get(key);
+      String value = settings.get(key);
       if (seen == null || !seen.equals(value)) {
         drift.add(new Difference(key, shownFormer(key, seen, value), shown(value)));
       }
@@ -102,13 +90,10 @@ public record KafkaConnector(
   }
 
   private Drift unknown(String why) {
-    return part == Part.ALL ? Drift.of(STATE, why, state.state().word()) : Drift.NONE;
+    return Drift.of(STATE, why, state.state().word());
   }
 
   private Drift missing() {
-    if (part != Part.ALL) {
-      return Drift.NONE;
-    }
     Drift.Collector drift = new Drift.Collector().compare(STATE, "missing", state.state().word());
     new TreeMap<>(settings).forEach((key, value) -> drift.compare(key, "", shown(value)));
     return drift.drift();
@@ -128,22 +113,12 @@ public record KafkaConnector(
     return isSecret ? SecretWords.MASK : shown(seen);
   }
 
-  private Map<String, String> wanted(@Nullable ConnectorState present) {
-    Map<String, String> wanted = new TreeMap<>();
-    if (part == Part.LOGIN && present != null) {
-      wanted.putAll(present.settings());
-    }
-    wanted.putAll(settings);
-    return wanted;
-  }
-
   /** Connect does not say what a connector is told to do while it has failed or is moving. */
   private boolean needsState(ConnectorState present) {
     State seen = present.connector().state();
-    return part == Part.ALL
-        && (state == Target.RUNNING
-            ? seen == State.PAUSED || seen == State.STOPPED
-            : seen != state.state());
+    return state == Target.RUNNING
+        ? seen == State.PAUSED || seen == State.STOPPED
+        : seen != state.state();
   }
 
   private Seen read(NodeView node) throws IOException {
@@ -168,14 +143,13 @@ public record KafkaConnector(
     Seen seen = read(node);
     RestEndpoint port = seen.port();
     ConnectorState present = seen.connector();
-    Map<String, String> wanted = wanted(present);
-    boolean changesSettings = present == null || !present.settings().equals(wanted);
+    boolean changesSettings = present == null || !present.settings().equals(settings);
     List<ConnectQuery> changes = new ArrayList<>();
     if (changesSettings) {
-      validate(node, port, wanted);
-      changes.add(new ConnectQuery.Put(port, name, wanted, state, CHANGE_MILLIS));
+      validate(node, port);
+      changes.add(new ConnectQuery.Put(port, name, settings, state, CHANGE_MILLIS));
     }
-    if (present != null && part == Part.ALL && present.connector().state() != state.state()) {
+    if (present != null && present.connector().state() != state.state()) {
       changes.add(
           state == Target.RUNNING ? changes.size() : 0,
           new ConnectQuery.SetState(port, name, state, CHANGE_MILLIS));
@@ -187,31 +161,22 @@ public record KafkaConnector(
     for (ConnectQuery change : changes) {
       String unused = node.change(change);
     }
-    awaitResult(node, port, present);
+    awaitResult(node, port, present != null);
   }
 
-  private void validate(NodeView node, RestEndpoint port, Map<String, String> wanted)
-      throws IOException {
-    Answer answer = node.ask(new ConnectQuery.Validate(port, wanted, CHANGE_MILLIS));
+  private void validate(NodeView node, RestEndpoint port) throws IOException {
+    Answer answer = node.ask(new ConnectQuery.Validate(port, settings, CHANGE_MILLIS));
     if (!(answer instanceof ConnectAnswer.Validation verdict)) {
       throw new IOException("its settings cannot be validated: " + reason(answer));
     }
-    List<String> objections = verdict.objections(wanted);
+    List<String> objections = verdict.objections(settings);
     if (!objections.isEmpty()) {
       throw new IOException(String.join("; ", objections));
     }
   }
 
-  private void awaitResult(NodeView node, RestEndpoint port, @Nullable ConnectorState before)
-      throws IOException {
-    boolean hadFailed = before != null && before.hasFailure();
-    boolean wasRunning = before != null && before.hasReached(Target.RUNNING, false);
-    if (part == Part.LOGIN && !wasRunning) {
-      BrokerAgreement.await(this, node);
-      return;
-    }
-    Target result = part == Part.LOGIN ? Target.RUNNING : state;
-    Answer answer = node.ask(ConnectQuery.Await.after(port, name, result, needsTask, hadFailed));
+  private void awaitResult(NodeView node, RestEndpoint port, boolean existed) throws IOException {
+    Answer answer = node.ask(ConnectQuery.Await.after(port, name, state, needsTask, existed));
     if (!(answer instanceof Answer.Text)) {
       throw new IOException(
           "the change is stored, but the connector has not followed: " + reason(answer));

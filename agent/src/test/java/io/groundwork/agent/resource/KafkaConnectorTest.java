@@ -9,7 +9,6 @@ import io.groundwork.agent.query.ConnectAnswer.SettingError;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.ConnectorState.Target;
 import io.groundwork.agent.query.RestEndpoint;
-import io.groundwork.agent.resource.KafkaConnector.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,15 +35,15 @@ class KafkaConnectorTest {
   }
 
   /** The first port is the one that the worker will have after its restart. */
-  private Outcome apply(Part part, Map<String, String> settings, Target state) {
+  private Outcome apply(Map<String, String> settings, Target state) {
     List<RestEndpoint> ports =
         List.of(new RestEndpoint("10.77.0.11", 9999, null), FakeConnect.PORT);
     return new Converger(machine.node())
-        .apply(new KafkaConnector(UNIT, ports, "shop", part, settings, state, true));
+        .apply(new KafkaConnector(UNIT, ports, "shop", settings, state, true));
   }
 
   private List<String> change(Map<String, String> settings, Target state) {
-    Outcome outcome = apply(Part.ALL, settings, state);
+    Outcome outcome = apply(settings, state);
     assertThat(outcome.error()).isNull();
     return outcome.drift().differences().stream()
         .map(each -> each.what() + ": " + each.seen() + " -> " + each.wanted())
@@ -88,7 +87,7 @@ class KafkaConnectorTest {
   @Test
   void aTaskThatFailsAfterTheChangeIsAnErrorButNoDrift() {
     cluster.tasksFail = true;
-    assertThat(apply(Part.ALL, SHOP, Target.RUNNING).error())
+    assertThat(apply(SHOP, Target.RUNNING).error())
         .contains("connector shop", "task 0 has failed on 10.77.0.11:8083 with Refusal: no");
     assertThat(change(SHOP, Target.RUNNING)).isEmpty();
   }
@@ -100,21 +99,9 @@ class KafkaConnectorTest {
         new ConnectAnswer.Validation(
             List.of(new SettingError("database", "No such database")), List.of("pin", "key"));
 
-    assertThat(
-            apply(Part.ALL, Map.of("pin", "1234", "key", "${file:/s:key}"), Target.PAUSED).error())
+    assertThat(apply(Map.of("pin", "1234", "key", "${file:/s:key}"), Target.PAUSED).error())
         .contains("setting database is refused: No such database", "setting pin is a password")
         .doesNotContain("1234", "setting key");
     assertThat(cluster.changes).isEmpty();
-  }
-
-  @Test
-  void aLoginIsAddedOnlyToAConnectorThatExists() {
-    Map<String, String> login = Map.of("login", "${file:/s:login}");
-    assertThat(apply(Part.LOGIN, login, Target.STOPPED).drift().isEmpty()).isTrue();
-
-    cluster.put("shop", SHOP, State.RUNNING);
-    assertThat(apply(Part.LOGIN, login, Target.STOPPED).error()).isNull();
-    assertThat(cluster.connectors.get("shop").settings()).containsOnlyKeys("database", "login");
-    assertThat(cluster.changes).containsExactly("Put");
   }
 }

@@ -172,7 +172,6 @@ class ResourceRulesTest {
             "kafka.service",
             List.of(FakeConnect.PORT),
             "shop",
-            KafkaConnector.Part.ALL,
             Map.of("name", "shop"),
             ConnectorState.Target.RUNNING,
             true),

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
+import io.groundwork.controller.command.connector.RestartConnectorOperation;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
@@ -22,6 +23,7 @@ import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.session.SessionException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,7 +38,9 @@ import picocli.CommandLine.Option;
       "",
       "Restarts a member only while the others keep the cluster available, and the leader or"
           + " active controller last. Starts stopped services first. Changes no files."
-          + " With kafka.restart: rack, the brokers of a rack restart together if their replicas allow it."
+          + " With kafka.restart: rack, the brokers of a rack restart together if their replicas allow it.",
+      "",
+      "With --connector: restarts only that connector of Kafka Connect and its failed tasks, and waits until they run."
     },
     footer = {
       "",
@@ -44,7 +48,8 @@ import picocli.CommandLine.Option;
       "  groundwork restart -i hosts.yaml --dry-run",
       "  groundwork restart -i hosts.yaml",
       "  groundwork restart -i hosts.yaml --only kafka",
-      "  groundwork restart -i hosts.yaml --limit node2"
+      "  groundwork restart -i hosts.yaml --limit node2",
+      "  groundwork restart -i hosts.yaml --connector shop"
     })
 public final class RestartCommand extends HostCommand {
   @Option(
@@ -57,6 +62,12 @@ public final class RestartCommand extends HostCommand {
       description = "Do not ask if the hosts know the cluster under another name.")
   private boolean yes;
 
+  @Option(
+      names = "--connector",
+      paramLabel = "NAME",
+      description = "Restart this connector and its failed tasks, and no service.")
+  private @Nullable String connector;
+
   @Override
   CommandKind kind() {
     return dryRun ? CommandKind.PLAN_OVERVIEW : CommandKind.RESTART;
@@ -66,6 +77,10 @@ public final class RestartCommand extends HostCommand {
 
   @Override
   public void run(RunContext context) {
+    if (connector != null) {
+      new RestartConnectorOperation(connector, dryRun, consentAtTerminal(yes)).run(context);
+      return;
+    }
     PodNote.add(context);
     Preflight preflight = new Preflight(context);
     ChangeReview review = new ChangeReview(context, ChangingCommand.RESTART);

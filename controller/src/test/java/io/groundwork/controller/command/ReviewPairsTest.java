@@ -20,6 +20,7 @@ import io.groundwork.controller.engine.review.ReviewCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -214,7 +215,12 @@ class ReviewPairsTest {
 
     hosts.run(command);
 
-    if (command == ChangingCommand.REBALANCE || command == ChangingCommand.REMOVE_TOPIC) {
+    if (EnumSet.of(
+            ChangingCommand.REBALANCE,
+            ChangingCommand.REMOVE_TOPIC,
+            ChangingCommand.REMOVE_CONNECTOR,
+            ChangingCommand.RESTART_CONNECTOR)
+        .contains(command)) {
       assertThat(hosts.errors()).singleElement().asString().contains("no host has the role kafka");
     } else {
       assertThat(hosts.errors()).isEmpty();

@@ -12,6 +12,8 @@ import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.controller.command.connector.RemoveConnectorOperation;
+import io.groundwork.controller.command.connector.RestartConnectorOperation;
 import io.groundwork.controller.command.reboot.FakeMachine;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootOptions;
@@ -175,6 +177,8 @@ final class ReviewScenario {
           RemoveOperation.ofDeadHost(
               new RemoveOptions("c", 1, dryRun, null, consent), host -> Optional.empty());
       case REMOVE_TOPIC -> new RemoveTopicOperation("orders", dryRun, consent);
+      case REMOVE_CONNECTOR -> new RemoveConnectorOperation("shop", dryRun, consent);
+      case RESTART_CONNECTOR -> new RestartConnectorOperation("shop", dryRun, consent);
       case REBUILD ->
           new RebuildOperation(
               new RebuildOptions(

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.controller.command.connector.RemoveConnectorOperation;
 import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
@@ -16,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "remove",
     description = {
-      "Removes a host from its clusters, or deletes a topic.",
+      "Removes a host from its clusters, or deletes a topic or a connector.",
       "",
       "With --host: moves its partitions to the other brokers, removes it from the ZooKeeper ensemble or from Kafka's"
           + " controllers, stops its units, and uninstalls what the clusters needed on it. Refuses"
@@ -38,7 +39,9 @@ import picocli.CommandLine.ParentCommand;
       "",
       "You can press Ctrl-C at any time: the same command continues from there.",
       "",
-      "With --topic: shows the topic's size, its last write and its readers, then deletes it with its messages. Refuses while it is read or written. Nothing else deletes a topic."
+      "With --topic: shows the topic's size, its last write and its readers, then deletes it with its messages. Refuses while it is read or written. Nothing else deletes a topic.",
+      "",
+      "With --connector: deletes a connector of Kafka Connect and its secrets, and names what stays behind, such as its position. Nothing else deletes a connector."
     },
     footer = {
       "",
@@ -51,7 +54,8 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork remove --host node5 --gone -i hosts.yaml --dry-run",
       "  groundwork remove --host node5 --gone -i hosts.yaml",
       "    if node5 is permanently lost",
-      "  groundwork remove --topic clicks -i hosts.yaml --dry-run"
+      "  groundwork remove --topic clicks -i hosts.yaml --dry-run",
+      "  groundwork remove --connector shop -i hosts.yaml"
     })
 public final class RemoveCommand implements Callable<Integer> {
   @ParentCommand private GlobalOptions options = new GlobalOptions();
@@ -64,6 +68,12 @@ public final class RemoveCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Name of the Kafka topic to delete.")
   private @Nullable String topic;
+
+  @Option(
+      names = "--connector",
+      paramLabel = "NAME",
+      description = "Name of the connector to delete.")
+  private @Nullable String connector;
 
   @Option(
       names = "--throttle",
@@ -106,6 +116,14 @@ public final class RemoveCommand implements Callable<Integer> {
   public Integer call() {
     CommandExecution commandExecution =
         new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (connector != null) {
+      return host != null || topic != null || gone || deleteData != null
+          ? commandExecution.refuse(
+              "--connector cannot be used with --host, --topic, --gone or --delete-data",
+              "Remove one thing at a time.")
+          : commandExecution.run(
+              new RemoveConnectorOperation(connector, dryRun, TerminalPrompt.consent(yes)));
+    }
     if (topic != null) {
       return host != null || gone || deleteData != null
           ? commandExecution.refuse(
@@ -116,7 +134,8 @@ public final class RemoveCommand implements Callable<Integer> {
     }
     if (host == null) {
       return commandExecution.refuse(
-          "--host or --topic is missing", "Name what to remove: --host NAME, or --topic NAME.");
+          "--host or --topic is missing",
+          "Name what to remove: --host NAME, --topic NAME, or --connector NAME.");
     }
     RemoveOperation.RemoveOptions removeOptions =
         new RemoveOperation.RemoveOptions(

@@ -5,20 +5,41 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorHealth;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorReview;
+import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.UnlistedConnectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.plugins.LoadedPlugins;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.report.StatusLine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** The checks that ask the workers. */
-record ConnectLiveChecks(Workers workers, PluginChecks plugins) implements LiveChecks {
+record ConnectLiveChecks(
+    PlanContext planContext, Workers workers, PluginChecks plugins, List<WantedConnector> wanted)
+    implements LiveChecks {
+
+  @Override
+  public void checkEdits(NodeQueries nodeQueries, Findings findings) {
+    new UnlistedConnectors(workers, wanted).check(planContext.inventory(), nodeQueries, findings);
+  }
+
+  @Override
+  public void checkWork(NodeQueries nodeQueries, Findings findings) {
+    new ConnectorHealth(workers, wanted).checkWork(nodeQueries, findings);
+  }
 
   @Override
   public void checkChanges(
       Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
     plugins.review(nodeQueries, findings);
+    new ConnectorReview(new Connectors(planContext, workers, wanted), nodeQueries, findings)
+        .checkChanges(drifted, plugins.changesClasses());
   }
 
   @Override
@@ -28,6 +49,8 @@ record ConnectLiveChecks(Workers workers, PluginChecks plugins) implements LiveC
 
   @Override
   public List<StatusLine> describeUse(NodeQueries nodeQueries) {
-    return new LoadedPlugins(workers).lines(nodeQueries);
+    List<StatusLine> lines = new ArrayList<>(new LoadedPlugins(workers).lines(nodeQueries));
+    lines.addAll(new ConnectorHealth(workers, wanted).describe(nodeQueries));
+    return lines;
   }
 }

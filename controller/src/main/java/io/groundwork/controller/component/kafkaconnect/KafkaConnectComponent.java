@@ -24,6 +24,10 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValidation;
+import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
+import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
@@ -41,9 +45,11 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +111,7 @@ public final class KafkaConnectComponent
   @Override
   public void validate(Inventory inventory, Problems problems) {
     new ConnectValidation(inventory, problems).check();
+    ConnectorValidation.validate(inventory, problems);
   }
 
   @Override
@@ -122,6 +129,8 @@ public final class KafkaConnectComponent
                         .from(inventory.with(NAME))))
             .evidence(data)
             .evidence(Worker.evidence())
+            .evidence(
+                wanted(inventory).stream().map(each -> SecretsFile.evidence(each.name())).toList())
             .evidence(List.of(Facts.SERVICE_LOCALES))
             .evidence(UnitSandbox.evidence(Worker.UNIT, data))
             .probe();
@@ -163,9 +172,16 @@ public final class KafkaConnectComponent
 
   @Override
   public Map<String, UserSettings> accounts(Inventory inventory) {
-    return inventory.with(NAME).isEmpty()
-        ? Map.of()
-        : Map.of(WorkerIdentity.USER, WorkerIdentity.account(inventory));
+    Map<String, UserSettings> accounts = new TreeMap<>(WantedConnector.accounts(wanted(inventory)));
+    if (!inventory.with(NAME).isEmpty()) {
+      accounts.put(WorkerIdentity.USER, WorkerIdentity.account(inventory));
+    }
+    return accounts;
+  }
+
+  /** Returns all connectors that the inventory asks for. */
+  private static List<WantedConnector> wanted(Inventory inventory) {
+    return WantedConnector.listed(inventory);
   }
 
   @Override
@@ -176,7 +192,13 @@ public final class KafkaConnectComponent
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return Workers.of(planContext)
-        .<LiveChecks>map(workers -> new ConnectLiveChecks(workers, plugins(planContext, workers)))
+        .<LiveChecks>map(
+            workers ->
+                new ConnectLiveChecks(
+                    planContext,
+                    workers,
+                    plugins(planContext, workers),
+                    wanted(planContext.inventory())))
         .orElse(LiveChecks.NONE);
   }
 
@@ -186,13 +208,24 @@ public final class KafkaConnectComponent
   }
 
   private static List<Phase> phases(PlanContext planContext, Workers workers) {
-    List<Phase> beforeRestarts = List.of(plugins(planContext, workers).phase());
-    List<Phase> afterStart = List.of();
+    Connectors connectors = new Connectors(planContext, workers, wanted(planContext.inventory()));
+    List<Phase> beforeRestarts = new ArrayList<>(List.of(plugins(planContext, workers).phase()));
+    beforeRestarts.addAll(connectors.beforeRestarts());
+    List<Phase> afterStart = connectors.afterStart();
     return new WorkerPhases(planContext, workers).all(beforeRestarts, afterStart);
   }
 
   private static PluginChecks plugins(PlanContext planContext, Workers workers) {
-    return new PluginChecks(planContext, workers, Map.of());
+    return new PluginChecks(
+        planContext,
+        workers,
+        wanted(planContext.inventory()).stream()
+            .collect(
+                Collectors.toMap(
+                    WantedConnector::name,
+                    WantedConnector::settings,
+                    (first, second) -> first,
+                    TreeMap::new)));
   }
 
   /** A worker that returns would get tasks whose classes it lacks. */

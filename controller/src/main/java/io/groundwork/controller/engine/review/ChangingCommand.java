@@ -13,6 +13,8 @@ public enum ChangingCommand {
   /** {@code remove --host --gone}. */
   REMOVE_DEAD_HOST,
   REMOVE_TOPIC,
+  REMOVE_CONNECTOR,
+  RESTART_CONNECTOR,
   REBUILD,
   RESET,
   /** A {@code reset} that hands an adopted cluster back. */

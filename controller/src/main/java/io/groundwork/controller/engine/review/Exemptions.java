@@ -5,11 +5,13 @@ import static io.groundwork.controller.engine.review.ChangingCommand.INSTALL;
 import static io.groundwork.controller.engine.review.ChangingCommand.REBALANCE;
 import static io.groundwork.controller.engine.review.ChangingCommand.REBOOT;
 import static io.groundwork.controller.engine.review.ChangingCommand.REBUILD;
+import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_CONNECTOR;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_DEAD_HOST;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_HOST;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_TOPIC;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESET;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESTART;
+import static io.groundwork.controller.engine.review.ChangingCommand.RESTART_CONNECTOR;
 import static io.groundwork.controller.engine.review.ChangingCommand.START;
 import static io.groundwork.controller.engine.review.ChangingCommand.STOP;
 import static io.groundwork.controller.engine.review.ReviewCheck.AVAILABILITY;
@@ -58,6 +60,8 @@ public final class Exemptions {
                   REBALANCE,
                   REMOVE_DEAD_HOST,
                   REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  RESTART_CONNECTOR,
                   REBUILD),
               List.of(REMOVAL),
               "it uninstalls nothing"),
@@ -71,6 +75,8 @@ public final class Exemptions {
                   REMOVE_HOST,
                   REMOVE_DEAD_HOST,
                   REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  RESTART_CONNECTOR,
                   REBUILD,
                   RESET,
                   HAND_BACK),
@@ -101,7 +107,14 @@ public final class Exemptions {
               List.of(TAKEOVER_FINISHED, FORMER_MEMBERS, MEMBERS, STAGES, DATA),
               "it repairs a member without data, also during a take-over or between two stages: the others must be healthy, and --lose must name what is lost"),
           new Exemption(
-              List.of(STOP, REBALANCE, REMOVE_TOPIC, RESET, HAND_BACK),
+              List.of(
+                  STOP,
+                  REBALANCE,
+                  REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  RESTART_CONNECTOR,
+                  RESET,
+                  HAND_BACK),
               List.of(
                   FORMER_MEMBERS,
                   REQUIREMENTS,
@@ -115,12 +128,13 @@ public final class Exemptions {
                   CLOCKS),
               "it starts nothing with the inventory's values, and must work on a machine that no longer fits them, such as one with a full disk"),
           new Exemption(
-              List.of(STOP, REBALANCE, REMOVE_TOPIC, RESET),
+              List.of(STOP, REBALANCE, REMOVE_TOPIC, REMOVE_CONNECTOR, RESTART_CONNECTOR, RESET),
               List.of(DATA, CHANGES, AVAILABILITY),
-              "it starts and restarts nothing"),
-          new Exemption(List.of(STOP, REBALANCE), List.of(DELETION), "it deletes no data"),
+              "it starts and restarts no service"),
           new Exemption(
-              List.of(REBALANCE, REMOVE_TOPIC),
+              List.of(STOP, REBALANCE, RESTART_CONNECTOR), List.of(DELETION), "it deletes no data"),
+          new Exemption(
+              List.of(REBALANCE, REMOVE_TOPIC, REMOVE_CONNECTOR, RESTART_CONNECTOR),
               List.of(TAKEOVER_BEGUN, TAKEOVER_FINISHED),
               "it only talks to Kafka, whichever installation runs it"),
           new Exemption(

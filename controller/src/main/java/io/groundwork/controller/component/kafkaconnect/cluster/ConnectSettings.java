@@ -26,7 +26,9 @@ public record ConnectSettings(
     @Setting(
             doc = "Plug-ins by name: {debezium: {archive: debezium-postgres.tar.gz, sha512: …}}.",
             value = "{}")
-        Map<String, PluginArchive> plugins) {
+        Map<String, PluginArchive> plugins,
+    @Setting(doc = "Connectors by name. One that is not listed stays as it is.", value = "{}")
+        Map<String, ConnectorSettings> connectors) {
 
   /** The file of a plug-in. */
   public record PluginArchive(

@@ -35,6 +35,11 @@ public record PluginChecks(
     scans().forEach(scan -> scan.report(nodeQueries, findings));
   }
 
+  /** Checks whether a worker gets classes that it was not started with. */
+  public boolean changesClasses() {
+    return !scans().isEmpty();
+  }
+
   /** Returns one scan for each combination of Java, Kafka and plug-ins that is new to a worker. */
   private List<PluginsLoad> scans() {
     Map<PluginSet, List<Worker>> bySet = new LinkedHashMap<>();

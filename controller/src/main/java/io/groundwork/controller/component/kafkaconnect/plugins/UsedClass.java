@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param user who needs it: {@code connector shop}
  * @param name as written: complete, simple, or without the suffix of its kind
  */
-record UsedClass(String user, String setting, String name) {
+public record UsedClass(String user, String setting, String name) {
   private static final Pattern SETTING =
       Pattern.compile(
           "connector\\.class|(key|value|header)\\.converter|(?<list>transforms|predicates)\\.(?<item>.+)\\.type");
@@ -47,14 +47,14 @@ record UsedClass(String user, String setting, String name) {
   }
 
   /** Checks whether it means the class with this complete name. */
-  boolean means(String className) {
+  public boolean means(String className) {
     String simple = simpleName(className);
     return name.equals(className)
         || SUFFIXES.stream().anyMatch(suffix -> simple.equals(name + suffix));
   }
 
   /** Returns the class that was probably meant, or null. */
-  @Nullable String nearest(Collection<String> classes) {
+  public @Nullable String nearest(Collection<String> classes) {
     Map<String, String> bySimpleName = new TreeMap<>();
     classes.forEach(each -> bySimpleName.putIfAbsent(simpleName(each), each));
     String simple = simpleName(name);

@@ -1,0 +1,80 @@
+package io.groundwork.controller.component.kafkaconnect.connectors;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Says what the deletion of a connector leaves behind, and removes its secrets. */
+public record ConnectorRemoval(Workers workers, String name) {
+  private static final int MILLIS = 10_000;
+
+  /** Returns what stays, one line each. */
+  public List<String> leftovers(ConnectorState state) {
+    Map<String, String> settings = state.settings();
+    List<String> lines = new ArrayList<>();
+    String place =
+        switch (state.type()) {
+          case "sink" -> "the consumer group " + WantedConnector.group(name, settings);
+          case "source" -> "Connect's topic of offsets";
+          default -> "Kafka";
+        };
+    lines.add("its position, in " + place + "; a new connector of this name continues there");
+    lines.add("the topics that it has read or written, with their messages");
+    if (UnlistedConnectors.hasAccount(name, state)) {
+      lines.add(
+          "its account "
+              + WantedConnector.account(name)
+              + " with its rights; with security.other_users: remove, install deletes it");
+    }
+    if (state.className().matches("(.*\\.)?Postgres(Connector)?")) {
+      String slot = shown(settings.getOrDefault("slot.name", "debezium"), "NAME");
+      lines.add(
+          "its publication and its replication slot in PostgreSQL on "
+              + shown(settings.getOrDefault("database.hostname", ""), "its host")
+              + ", which keeps its log until the disk is full; run there: SELECT pg_drop_replication_slot('"
+              + slot
+              + "')");
+    } else {
+      lines.add("whatever it has created in other systems");
+    }
+    return lines;
+  }
+
+  private static String shown(String value, String instead) {
+    return value.isEmpty() || value.startsWith("${") ? instead : value;
+  }
+
+  /**
+   * Returns the phase that deletes its secrets on the workers that have them.
+   *
+   * @throws IOException if a worker's host does not answer
+   */
+  public Phase secrets(NodeQueries nodeQueries) throws IOException {
+    Map<String, List<Resource>> files = new LinkedHashMap<>();
+    // Others may have made the connector, with a name that is none of a file.
+    boolean mayHaveFile = ConnectorValidation.NAME.matcher(name).matches();
+    for (Worker worker : mayHaveFile ? workers.reachable() : List.<Worker>of()) {
+      String path = SecretsFile.path(name);
+      Answer answer = nodeQueries.ask(worker.name(), new NodeQuery.ConfigurationText(path, MILLIS));
+      if (answer instanceof Answer.Text content) {
+        // With any other content, a copy would be kept.
+        files.put(worker.name(), List.of(new File.Reverted(path, content.text())));
+      } else if (Verdict.closed(answer) instanceof Verdict.NotYet lost) {
+        throw new IOException(worker.name() + ": " + lost.why());
+      }
+    }
+    return new Phase(Worker.NAME, "Remove", files);
+  }
+}

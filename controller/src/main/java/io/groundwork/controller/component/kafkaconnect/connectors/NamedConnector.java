@@ -1,0 +1,84 @@
+package io.groundwork.controller.component.kafkaconnect.connectors;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.ConnectorState.Target;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.NodeChanges;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** The steps that a command takes with one connector of a running cluster. */
+public record NamedConnector(ClusterConnectors cluster, String name) {
+  private static final int MILLIS = 60_000;
+
+  /** Returns the step that restarts it and its failed tasks. */
+  public Step restart() {
+    return request("connector restarted", new ConnectQuery.Restart(cluster.port(), name, MILLIS));
+  }
+
+  /**
+   * Returns the step that waits for the result of a restart.
+   *
+   * @param ifFailed the state to expect if the connector itself has failed, which hides its own
+   */
+  public Step awaitRestart(ConnectorState before, Target ifFailed) {
+    State own = before.connector().state();
+    Target target =
+        switch (own) {
+          case RUNNING, PAUSED, STOPPED -> Target.valueOf(own.name());
+          case FAILED, UNASSIGNED, RESTARTING -> ifFailed;
+        };
+    return request(
+        "connector " + target.state().word(),
+        ConnectQuery.Await.after(cluster.port(), name, target, !before.tasks().isEmpty(), false));
+  }
+
+  /** Returns the step that deletes it, and passes when the worker no longer lists it. */
+  public Step delete() {
+    return new Attempt(
+        "connector deleted",
+        changes -> {
+          Answer deleted =
+              changes.change(cluster.host(), new ConnectQuery.Delete(cluster.port(), name, MILLIS));
+          if (!(deleted instanceof Answer.Text)) {
+            return Verdict.closed(deleted);
+          }
+          Answer answer =
+              changes.ask(cluster.host(), new ConnectQuery.Connectors(cluster.port(), MILLIS));
+          if (!(answer instanceof ConnectAnswer.Connectors all)) {
+            return Verdict.closed(answer);
+          }
+          return all.byName().containsKey(name)
+              ? new Verdict.NotYet(name + " is still listed")
+              : new Verdict.Pass("the cluster has no connector " + name);
+        });
+  }
+
+  private Step request(String result, NodeQuery query) {
+    return new Attempt(result, changes -> Verdict.ofText(changes.change(cluster.host(), query)));
+  }
+
+  private record Attempt(String name, Function<NodeChanges, Verdict> attempt) implements Step {
+    @Override
+    public String component() {
+      return Worker.NAME;
+    }
+
+    @Override
+    public Duration timeout() {
+      return Duration.ofSeconds(90);
+    }
+
+    @Override
+    public Verdict run(NodeChanges nodeChanges) {
+      return attempt.apply(nodeChanges);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.groundwork.controller.command.connector;
+
+import static io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster.FAILED;
+import static io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster.POSTGRES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster;
+import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.InvalidInputException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ConnectorCommandsTest {
+  private static final Resource NO_SECRETS = new File.Reverted(SecretsFile.path("shop"), "a=b");
+
+  private final ConnectorCluster cluster = new ConnectorCluster();
+  private final RunScenario scenario = new RunScenario(cluster.hosts);
+  private final List<Resource> applied = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void runShop() {
+    cluster.runs(
+        "shop",
+        Map.of("connector.class", POSTGRES, "database.hostname", "db1", "slot.name", "shop_slot"),
+        FAILED);
+    scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
+    scenario.nodes.forEach(
+        (host, node) -> {
+          node.answers =
+              query ->
+                  query instanceof NodeQuery.ConfigurationText file
+                          && file.path().equals(SecretsFile.path("shop"))
+                      ? new Answer.Text("a=b")
+                      : cluster.answer(query);
+          node.differs(NO_SECRETS, "present");
+          node.onApplied = applied::add;
+        });
+  }
+
+  private int run(Operation operation) {
+    scenario.run(operation);
+    return scenario.exit();
+  }
+
+  private String notes() {
+    return String.join(
+        "\n", scenario.events(Event.Note.class).stream().map(Event.Note::text).toList());
+  }
+
+  @Test
+  void removeSaysWhatStaysBeforeItAsksAndDeletesTheSecretsToo() {
+    UserConsent informed =
+        question -> {
+          assertThat(notes())
+              .contains(
+                  "stays behind: its position", "on db1", "pg_drop_replication_slot('shop_slot')");
+          return true;
+        };
+
+    assertThat(run(new RemoveConnectorOperation("shop", false, informed))).isZero();
+    assertThat(cluster.present).isEmpty();
+    assertThat(applied).containsExactly(NO_SECRETS, NO_SECRETS);
+    assertThat(scenario.events(Event.Finding.class))
+        .map(Event.Finding::seen)
+        .containsExactly("the inventory lists shop");
+  }
+
+  @Test
+  void neitherADryRunNorARefusedQuestionDeletes() {
+    assertThat(run(new RemoveConnectorOperation("shop", true, UserConsent.GIVEN))).isEqualTo(2);
+    assertThat(run(new RemoveConnectorOperation("shop", false, question -> false))).isEqualTo(3);
+    assertThat(cluster.present).containsKey("shop");
+    assertThat(applied).isEmpty();
+  }
+
+  @Test
+  void anInterruptedRemovalContinuesWithTheSecrets() {
+    cluster.present.clear();
+    assertThat(run(new RemoveConnectorOperation("shop", false, UserConsent.GIVEN))).isZero();
+    assertThat(applied).containsExactly(NO_SECRETS, NO_SECRETS);
+  }
+
+  @Test
+  void aMistypedNameGetsTheNearestOne() {
+    for (Operation operation :
+        List.of(
+            new RemoveConnectorOperation("shpo", false, UserConsent.GIVEN),
+            new RestartConnectorOperation("shpo", false, UserConsent.GIVEN))) {
+      assertThatThrownBy(() -> run(operation))
+          .isInstanceOfSatisfying(
+              InvalidInputException.class,
+              e ->
+                  assertThat(e.failure().toString())
+                      .contains("no such connector", "Did you mean shop?"));
+    }
+  }
+
+  @Test
+  void aRestartSucceedsOnlyIfTheTasksRunAfterwards() {
+    assertThat(run(new RestartConnectorOperation("shop", true, UserConsent.GIVEN))).isZero();
+    assertThat(cluster.queries).noneMatch(ConnectQuery.Restart.class::isInstance);
+
+    assertThat(run(new RestartConnectorOperation("shop", false, UserConsent.GIVEN))).isZero();
+    assertThat(cluster.queries).filteredOn(ConnectQuery.Restart.class::isInstance).hasSize(1);
+
+    cluster.awaited = new Answer.Failure("task 0 has failed", true);
+    assertThat(run(new RestartConnectorOperation("shop", false, UserConsent.GIVEN))).isEqualTo(3);
+  }
+}
