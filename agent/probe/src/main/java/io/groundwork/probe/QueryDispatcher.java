@@ -41,6 +41,7 @@ import io.groundwork.probe.quorum.QuorumChanges;
 import io.groundwork.probe.quorum.StaticQuorumReader;
 import io.groundwork.probe.topics.KafkaLayouts;
 import io.groundwork.probe.topics.KafkaRoundTripper;
+import io.groundwork.probe.topics.KafkaUsageReader;
 import io.groundwork.probe.topics.TopicChanges;
 import io.groundwork.probe.topics.TopicMeasurement;
 import io.groundwork.probe.topics.TopicStates;
@@ -185,6 +186,7 @@ public final class QueryDispatcher {
     on(
         TopicQuery.Validate.class,
         (q, time) -> new TopicChanges(admin(q.brokers()), time).validate(q.changes()));
+    on(TopicQuery.Usage.class, (q, time) -> new KafkaUsageReader(admin(q.brokers()), time).read(q));
     on(TopicQuery.Change.class, QueryDispatcher::change);
     on(
         TopicQuery.Delete.class,

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /** The answer to a {@link TopicQuery}. */
-public sealed interface TopicAnswer extends Answer {
+public sealed interface TopicAnswer extends Answer
+    permits TopicAnswer.Topics, TopicAnswer.Contents, TopicAnswer.Rejections, KafkaUsage {
 
   /**
    * The topics of a cluster.

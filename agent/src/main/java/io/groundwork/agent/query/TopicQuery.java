@@ -28,6 +28,14 @@ public sealed interface TopicQuery extends NodeQuery, NodeQuery.Probed {
       implements TopicQuery, NodeQuery.ReadOnly {}
 
   /**
+   * Reads all topics and consumer groups. Answered with {@link KafkaUsage}.
+   *
+   * @param stopped ids of brokers that are not asked, although they may still be registered
+   */
+  record Usage(String brokers, List<Integer> stopped, int timeoutMillis)
+      implements TopicQuery, NodeQuery.ReadOnly {}
+
+  /**
    * Lets Kafka validate changes without making them. Answered with {@link TopicAnswer.Rejections}.
    */
   record Validate(String brokers, List<TopicChange> changes, int timeoutMillis)

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.adopt.AdoptCommand;
+import io.groundwork.controller.command.console.ConsoleCommand;
 import io.groundwork.controller.command.execution.BuildVersion;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CommandNames;
@@ -121,6 +122,7 @@ public final class CommandLineFactory {
       case "check" -> new CheckCommand();
       case "verify" -> new VerifyCommand();
       case "status" -> new StatusCommand();
+      case "console" -> new ConsoleCommand();
       case "restart" -> new RestartCommand();
       case "reboot" -> new RebootCommand();
       case "stop" -> new StopCommand();

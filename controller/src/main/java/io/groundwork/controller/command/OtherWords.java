@@ -31,6 +31,9 @@ final class OtherWords {
         "'groundwork status' shows how the cluster is.",
         List.of("display", "health", "info", "list", "ls", "ps", "show", "state", "top", "watch"));
     add(
+        "'groundwork console' shows the clusters on a web page.",
+        List.of("dashboard", "gui", "ui", "web"));
+    add(
         "'groundwork plan' shows what would change.",
         List.of("diff", "dry-run", "preview", "refresh"));
     add(

@@ -64,6 +64,20 @@ public record RunInputs(
         runInfo);
   }
 
+  /** Returns the same inputs with another receiver of the events. */
+  public RunInputs withEvents(EventSink other) {
+    return new RunInputs(
+        inventory,
+        components,
+        playbook,
+        connector,
+        archiveResolver,
+        hostArchives,
+        ticker,
+        other,
+        runInfo);
+  }
+
   /** Returns the same inputs with another inventory. */
   public RunInputs withInventory(Inventory other) {
     return new RunInputs(

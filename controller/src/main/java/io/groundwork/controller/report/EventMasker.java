@@ -14,18 +14,28 @@ import org.jspecify.annotations.Nullable;
  * Annotations on the events mark names, which stay as they are, and output of nodes, in which also
  * unknown secrets are masked.
  */
-final class EventMasker {
+public final class EventMasker {
   private final UnaryOperator<String> mask;
 
   /**
    * @param mask replaces the known secrets in a text
    */
-  EventMasker(UnaryOperator<String> mask) {
+  public EventMasker(UnaryOperator<String> mask) {
     this.mask = mask;
   }
 
   Event maskEvent(Event event) {
     return (Event) masked((Record) event);
+  }
+
+  /** Masks a record that is shown without being an event. Keys of its maps must be texts. */
+  public <R extends Record> R mask(Class<R> type, R record) {
+    return type.cast(masked(record));
+  }
+
+  /** Masks a text from a node. */
+  public String output(String text) {
+    return SecretWords.mask(text(text));
   }
 
   Difference maskDifference(Difference difference) {
@@ -46,7 +56,7 @@ final class EventMasker {
     if (masking == Masking.NONE) {
       return value;
     } else if (value instanceof String text) {
-      return masking == Masking.ALL_SECRETS ? SecretWords.mask(text(text)) : text(text);
+      return masking == Masking.ALL_SECRETS ? output(text) : text(text);
     } else if (value instanceof Record record) {
       return masked(record);
     } else if (value instanceof List<?> list) {

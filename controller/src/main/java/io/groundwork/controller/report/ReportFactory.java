@@ -44,6 +44,7 @@ public final class ReportFactory {
     STATUS,
     /** Shows the status again and again, each time in the place of the last one. */
     WATCH,
+    CONSOLE,
     VALIDATE,
     ADOPT,
     KUBECONFIG,
@@ -54,7 +55,7 @@ public final class ReportFactory {
     boolean logged() {
       return switch (this) {
         case INSTALL, RESTART, STOP, START, PLAN, PLAN_OVERVIEW, VERIFY, CHECK -> true;
-        case FACTS, STATUS, WATCH, VALIDATE, ADOPT, KUBECONFIG, REPORT, HISTORY -> false;
+        case FACTS, STATUS, WATCH, CONSOLE, VALIDATE, ADOPT, KUBECONFIG, REPORT, HISTORY -> false;
       };
     }
   }
@@ -150,6 +151,7 @@ public final class ReportFactory {
             || commandKind == CommandKind.CHECK
             || commandKind == CommandKind.STATUS
             || commandKind == CommandKind.WATCH
+            || commandKind == CommandKind.CONSOLE
             || commandKind == CommandKind.HISTORY;
     if (outputOptions.verbose() && !isPlan(commandKind)) {
       return ConsoleLines.Detail.ALL;
@@ -169,7 +171,7 @@ public final class ReportFactory {
       case VALIDATE -> new ValidateSummary();
       case ADOPT -> new AdoptSummary();
       case HISTORY -> new HistorySummary();
-      case KUBECONFIG, REPORT -> (runState, summary, style) -> "";
+      case KUBECONFIG, REPORT, CONSOLE -> (runState, summary, style) -> "";
     };
   }
 

@@ -17,4 +17,12 @@ public record StatusLine(
     @Unmasked @Nullable String host,
     @Unmasked String subject,
     Level level,
-    @NodeOutput String text) {}
+    @NodeOutput String text) {
+
+  /** Sums up the lines of these two levels. */
+  public static String verdict(int errors, int warnings) {
+    return errors == 0
+        ? "Healthy" + (warnings == 0 ? "" : ", " + Format.count(warnings, "warning"))
+        : "Needs attention: " + Format.count(errors, "problem");
+  }
+}

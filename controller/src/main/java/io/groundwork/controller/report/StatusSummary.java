@@ -23,12 +23,8 @@ final class StatusSummary implements Summary {
     }
     StringBuilder out = new StringBuilder(replaces ? CLEAR_SCREEN : "");
     runState.status.forEach(line -> out.append(line(line, style)).append('\n'));
-    int errors = count(runState, Level.ERROR);
-    int warnings = count(runState, Level.WARNING);
     String result =
-        errors == 0
-            ? "Healthy" + (warnings == 0 ? "" : ", " + Format.count(warnings, "warning"))
-            : "Needs attention: " + Format.count(errors, "problem");
+        StatusLine.verdict(count(runState, Level.ERROR), count(runState, Level.WARNING));
     return out + SummaryLine.line(runState, summary, result, style);
   }
 

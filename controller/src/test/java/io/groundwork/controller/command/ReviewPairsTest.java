@@ -55,6 +55,7 @@ class ReviewPairsTest {
           "check",
           "verify",
           "status",
+          "console",
           "validate",
           "manifests",
           "metrics",

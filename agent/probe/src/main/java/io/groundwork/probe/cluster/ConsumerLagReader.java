@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares the offsets that consumer groups have committed with the ends of the partitions. */
 public final class ConsumerLagReader {
   /** Groups of Kafka Connect and share groups commit no offsets. */
-  private static final Set<String> PROTOCOLS = Set.of("", "consumer", "streams");
+  public static final Set<String> PROTOCOLS = Set.of("", "consumer", "streams");
 
   private static final Comparator<Group> BY_LAG =
       Comparator.comparingLong(Group::lag).reversed().thenComparing(Group::name);

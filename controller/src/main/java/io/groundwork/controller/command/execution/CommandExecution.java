@@ -166,7 +166,10 @@ public final class CommandExecution {
 
   /** Users wait for a status, and a machine that is away must not delay the others. */
   private Duration tcpTimeout() {
-    boolean quick = commandKind == CommandKind.STATUS || commandKind == CommandKind.WATCH;
+    boolean quick =
+        commandKind == CommandKind.STATUS
+            || commandKind == CommandKind.WATCH
+            || commandKind == CommandKind.CONSOLE;
     return Duration.ofSeconds(quick ? 3 : Integer.MAX_VALUE);
   }
 

@@ -15,6 +15,7 @@ public final class CommandNames {
           "check",
           "verify",
           "status",
+          "console",
           "restart",
           "reboot",
           "stop",

@@ -1,11 +1,13 @@
 package io.groundwork.controller.report.page;
 
+import gg.jte.output.StringOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Map;
 
 /** The style sheet, script and security policy that every page contains. */
 public final class PageAssets {
@@ -26,13 +28,21 @@ public final class PageAssets {
    * of the page. Texts from nodes are escaped; if that failed somewhere, scripts in them still
    * would not run.
    */
-  public static String policy() {
+  public static String policy(String script) {
     return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
-        + sha256(script())
+        + sha256(script)
         + "'; base-uri 'none'; form-action 'none'";
   }
 
-  private static String read(String name) {
+  /** Fills in a template, which escapes each text for its context. */
+  public static String render(String template, Map<String, Object> parameters) {
+    StringOutput out = new StringOutput();
+    RunPage.Pages.ENGINE.render(template, parameters, out);
+    return out.toString();
+  }
+
+  /** Returns a style sheet or script by its name. */
+  public static String read(String name) {
     try (InputStream in = PageAssets.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException(name + " is missing from the program");

@@ -29,7 +29,7 @@ public final class PageFormat {
   }
 
   /** Formats a time in the local time zone, with the name of the zone. */
-  static String when(Instant moment) {
+  public static String when(Instant moment) {
     return moment.equals(Instant.EPOCH)
         ? "unknown"
         : WHEN.format(moment.atZone(ZoneId.systemDefault()));

@@ -50,11 +50,9 @@ public final class HeadlessBrowser implements ExecutionCondition {
         .orElse(null);
   }
 
-  /** Opens a page, runs its script, and returns the result. */
-  public static RenderedPage open(Path page, Path work) throws IOException, InterruptedException {
+  /** Returns the command that starts the browser with a new profile, and these arguments. */
+  static List<String> command(Path work, String... arguments) throws IOException {
     Path profile = Files.createTempDirectory(work, "profile");
-    Path dom = work.resolve("dom.html");
-    Path err = work.resolve("chromium.err");
     List<String> command = new ArrayList<>(List.of(program().toString()));
     command.addAll(
         List.of(
@@ -68,9 +66,16 @@ public final class HeadlessBrowser implements ExecutionCondition {
             "--disable-sync",
             "--disable-dev-shm-usage",
             "--user-data-dir=" + profile,
-            "--enable-logging=stderr",
-            "--dump-dom",
-            page.toUri().toString()));
+            "--enable-logging=stderr"));
+    command.addAll(List.of(arguments));
+    return command;
+  }
+
+  /** Opens a page, runs its script, and returns the result. */
+  public static RenderedPage open(Path page, Path work) throws IOException, InterruptedException {
+    Path dom = work.resolve("dom.html");
+    Path err = work.resolve("chromium.err");
+    List<String> command = command(work, "--dump-dom", page.toUri().toString());
     Process process =
         new ProcessBuilder(command)
             .redirectOutput(dom.toFile())

@@ -1,0 +1,148 @@
+package io.groundwork.controller.command.console;
+
+import io.groundwork.controller.command.status.ServiceStates;
+import io.groundwork.controller.command.status.StatusReader;
+import io.groundwork.controller.command.status.StoppableHosts.StopVerdict;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.console.ClusterPicture;
+import io.groundwork.controller.report.console.MachineCard;
+import io.groundwork.controller.report.console.MachineCard.DiskBar;
+import io.groundwork.controller.report.console.MachineCard.Presence;
+import io.groundwork.controller.report.console.MachineCard.ProcessRow;
+import io.groundwork.controller.report.console.MachineCard.StopAnswer;
+import io.groundwork.controller.report.history.RunLogs;
+import io.groundwork.inventory.Host;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machines with their processes at one look, and the last checks that were made with the same
+ * processes running.
+ *
+ * @param cards without what the checks say
+ * @param failures why hosts could not be read
+ * @param results null while the checks for these processes are running
+ */
+record MachineReading(
+    Instant at,
+    List<StatusLine> lines,
+    List<MachineCard> cards,
+    List<Event.Failed> failures,
+    @Nullable CheckResults results) {
+
+  static MachineReading of(
+      RunContext context,
+      PlanContext planContext,
+      StatusReader reader,
+      RunLogs runLogs,
+      List<Event.Failed> failures) {
+    List<MachineCard> cards =
+        planContext.inventory().hosts().values().stream()
+            .map(host -> card(context, planContext, reader.services(), host))
+            .toList();
+    return new MachineReading(
+        Instant.now(), reader.memberLines(runLogs), cards, List.copyOf(failures), null);
+  }
+
+  /** Describes a look that has ended with these failures before it knew the machines. */
+  static MachineReading refused(List<Event.Failed> failures) {
+    return new MachineReading(Instant.now(), List.of(), List.of(), List.copyOf(failures), null);
+  }
+
+  private static MachineCard card(
+      RunContext context, PlanContext planContext, ServiceStates services, Host host) {
+    boolean isReached = !planContext.isUnreachable(host);
+    List<ProcessRow> processes = new ArrayList<>();
+    List<String> otherRoles = new ArrayList<>();
+    for (String role : host.roles()) {
+      Component component = context.runInputs().components().get(role);
+      boolean isMember =
+          services.hasService(role, host.name())
+              || (!isReached && component instanceof ClusteredComponent);
+      if (!isMember || !context.selectedComponents().contains(role)) {
+        otherRoles.add(role);
+        continue;
+      }
+      Integer id =
+          component instanceof ClusteredComponent clustered
+              ? clustered.memberId(planContext, host)
+              : null;
+      Presence presence =
+          !isReached
+              ? Presence.UNKNOWN
+              : services.isServing(role, host.name()) ? Presence.RUNNING : Presence.AWAY;
+      processes.add(new ProcessRow(role, id, services.version(role, host.name()), presence));
+    }
+    String rack = host.has(Broker.NAME) ? Broker.settings(host).rackOrProperty() : null;
+    return new MachineCard(
+        host.name(), host.address(), rack, isReached, processes, otherRoles, List.of());
+  }
+
+  /** Checks whether the same machines were reached, and the same processes run there. */
+  boolean hasSameMembers(MachineReading other) {
+    return cards.equals(other.cards);
+  }
+
+  /** Keeps the checks of the former reading, if they still count. */
+  MachineReading after(@Nullable MachineReading former) {
+    return former != null && hasSameMembers(former) ? with(former.results) : this;
+  }
+
+  MachineReading with(@Nullable CheckResults others) {
+    return new MachineReading(at, lines, cards, failures, others);
+  }
+
+  ClusterPicture picture() {
+    CheckResults known = results;
+    if (known == null) {
+      return new ClusterPicture(at, null, lines, cards, failures);
+    }
+    List<StatusLine> all = new ArrayList<>(lines);
+    all.addAll(known.answers().lines());
+    List<MachineCard> checked = cards.stream().map(card -> checked(card, known)).toList();
+    return new ClusterPicture(at, known.at(), all, checked, failures);
+  }
+
+  private static MachineCard checked(MachineCard card, CheckResults known) {
+    List<ProcessRow> processes = new ArrayList<>();
+    for (ProcessRow process : card.processes()) {
+      boolean isLeader =
+          card.name().equals(known.leaders().get(process.component()))
+              && process.presence() != Presence.AWAY;
+      processes.add(process.checked(isLeader, stop(card, process, known.answers().stops())));
+    }
+    Map<String, DiskBar> disks = new LinkedHashMap<>();
+    for (DataDiskUsage.Usage usage : known.answers().disks()) {
+      if (usage.host().equals(card.name()) && usage.disk() != null) {
+        var disk = Objects.requireNonNull(usage.disk());
+        disks.merge(
+            disk.mountPoint(),
+            new DiskBar(List.of(disk.directory()), usage.percent(), disk.free(), usage.level()),
+            DiskBar::sharedWith);
+      }
+    }
+    return card.with(processes, List.copyOf(disks.values()));
+  }
+
+  private static @Nullable StopAnswer stop(
+      MachineCard card, ProcessRow process, List<StopVerdict> stops) {
+    return stops.stream()
+        .filter(each -> each.host().equals(card.name()))
+        .filter(each -> each.component().equals(process.component()))
+        .map(each -> new StopAnswer(each.obstacle()))
+        .findFirst()
+        .orElse(null);
+  }
+}

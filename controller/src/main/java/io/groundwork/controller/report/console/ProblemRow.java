@@ -1,0 +1,94 @@
+package io.groundwork.controller.report.console;
+
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.StatusLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line of status that needs attention, with what to do next.
+ *
+ * @param failure why its host cannot be read
+ * @param command the arguments of the next command; null if the text or an earlier row names it
+ */
+public record ProblemRow(
+    StatusLine line, Event.@Nullable Failed failure, @Nullable String command) {
+  private static final String AWAY = "away";
+  private static final String HOSTS = "hosts";
+
+  /** Returns errors before warnings, and what is away first, because it causes the rest. */
+  static List<ProblemRow> of(ClusterPicture picture, Set<String> startable) {
+    List<ProblemRow> rows = new ArrayList<>();
+    List<Event.Failed> unexplained = new ArrayList<>(picture.failures());
+    List<StatusLine> lines =
+        picture.lines().stream()
+            .filter(line -> line.level() != Level.PASS)
+            .sorted(
+                Comparator.comparing(StatusLine::level)
+                    .thenComparing(line -> line.subject().equals(AWAY))
+                    .reversed())
+            .toList();
+    boolean isMemberAway = lines.stream().anyMatch(line -> line.subject().equals(AWAY));
+    Set<String> named = new HashSet<>();
+    for (StatusLine line : lines) {
+      Event.Failed failure =
+          unexplained.stream()
+              .filter(each -> line.component().equals(HOSTS))
+              .filter(each -> each.host() != null && each.host().equals(line.host()))
+              .findFirst()
+              .orElse(null);
+      unexplained.remove(failure);
+      String command = command(line, isMemberAway, startable);
+      rows.add(
+          new ProblemRow(line, failure, command != null && named.add(command) ? command : null));
+    }
+    for (Event.Failed failure : unexplained) {
+      StatusLine line = new StatusLine(HOSTS, failure.host(), "not read", Level.ERROR, "");
+      rows.add(0, new ProblemRow(line, failure, "status"));
+    }
+    return rows;
+  }
+
+  private static @Nullable String command(
+      StatusLine line, boolean isMemberAway, Set<String> startable) {
+    if (line.subject().equals(AWAY) && line.component().equals(HOSTS)) {
+      return "check --limit " + line.host();
+    }
+    if (line.subject().equals(AWAY)) {
+      boolean isStarted =
+          !line.text().contains("is not installed") && startable.contains(line.component());
+      return (isStarted ? "start" : "install")
+          + " --only "
+          + line.component()
+          + " --limit "
+          + line.host();
+    }
+    if (line.text().contains("groundwork ")) {
+      return null;
+    }
+    if (line.host() != null) {
+      return "verify --limit " + line.host();
+    }
+    // A member that is away explains the closed gates of its cluster.
+    return line.level() == Level.ERROR && !isMemberAway ? "verify" : null;
+  }
+
+  /** Returns the words of status before the text. */
+  public String title() {
+    return line.component()
+        + " · "
+        + (line.host() == null ? "" : line.host() + " ")
+        + line.subject();
+  }
+
+  /** Checks whether the row says that a machine, or this component's process on it, is away. */
+  boolean isAbsenceOf(String component) {
+    return line.subject().equals(AWAY)
+        && (line.component().equals(HOSTS) || line.component().equals(component));
+  }
+}

@@ -1,0 +1,54 @@
+@import io.groundwork.controller.report.console.ConsolePage
+@import io.groundwork.controller.report.page.PageFormat
+@param ConsolePage page
+@param boolean isLive
+@param String css
+@param String script
+@param String policy
+!{boolean hasTopics = page.subject().brokers() != null;}
+!{var tables = page.tables();}
+@template.layout(title = page.subject().cluster() + " · " + page.verdict(), css = css, script = script, policy = policy, content = @`
+<div id="console" data-live="${String.valueOf(isLive)}" data-now="${page.now().toEpochMilli()}">
+<p id="lost" class="failure" role="alert" hidden><b>The console does not answer.</b> These figures are no longer refreshed. If it has ended, run <code>groundwork console</code> again and open its new address.</p>
+<header class="top state-${page.state()}">
+  <div>
+    <p class="brand">Groundwork</p>
+    <h1>${page.subject().cluster()}</h1>
+    <p class="verdict" role="status">${page.verdict()}</p>
+  </div>
+  <div class="summary">
+    <ul class="counts">
+      @if(page.picture() != null)
+        <li class="${page.machines().stream().allMatch(m -> m.isReached()) ? "" : "bad"}"><b>${page.reached()}</b> machines answer</li>
+      @endif
+      @if(page.history().latest() != null)
+        <li><b>${tables.topics().size()}</b> ${tables.topics().size() == 1 ? "topic" : "topics"}</li>
+        <li><b>${tables.partitions()}</b> ${tables.partitions() == 1 ? "partition" : "partitions"}</li>
+        <li><b>${tables.groups().size()}</b> ${tables.groups().size() == 1 ? "group" : "groups"}@if(tables.growing() > 0), <a href="#consumers">${tables.growing()} falling behind</a>@endif</li>
+      @endif
+    </ul>
+    @if(page.picture() != null)
+      <p class="dim">@template.console.age(page = page, at = page.since()) · ${isLive ? "refreshes itself" : "saved at " + PageFormat.when(page.now())}</p>
+    @endif
+  </div>
+</header>
+<nav aria-label="Sections">
+  <a id="to-overview" href="#overview">Overview</a>
+  @if(hasTopics)
+    <a id="to-topics" href="#topics">Topics</a>
+    <a id="to-consumers" href="#consumers">Consumers</a>
+  @endif
+</nav>
+<main>
+  <div data-view="overview">
+    @template.console.problems(page = page)
+    @template.console.machines(page = page)
+    @template.console.clusters(page = page)
+  </div>
+  @if(hasTopics)
+    @template.console.topics(page = page)
+    @template.console.consumers(page = page)
+  @endif
+</main>
+</div>
+`)

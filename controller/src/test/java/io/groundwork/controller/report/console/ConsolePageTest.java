@@ -1,0 +1,175 @@
+package io.groundwork.controller.report.console;
+
+import static io.groundwork.controller.report.console.SimulatedCluster.ALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.KafkaUsage.GroupUsage;
+import io.groundwork.agent.query.KafkaUsage.PartitionUsage;
+import io.groundwork.agent.query.KafkaUsage.TopicLimits;
+import io.groundwork.agent.query.TopicState.Partition;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.console.MachineCard.Presence;
+import io.groundwork.controller.report.console.MachineCard.ProcessRow;
+import io.groundwork.controller.report.console.MachineCard.StopAnswer;
+import io.groundwork.controller.report.console.UsageHistory.LagTrend;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConsolePageTest {
+  private final SimulatedCluster cluster = new SimulatedCluster();
+
+  private TopicRow topic() {
+    return cluster.page().tables().topics().get(0);
+  }
+
+  private void line(String component, String host, String subject, Level level, String text) {
+    cluster.lines.add(new StatusLine(component, host, subject, level, text));
+  }
+
+  @Test
+  void whatIsAwayComesFirstWithItsCommand() {
+    line("kafka", null, "no spare", Level.WARNING, "one replica");
+    line("kafka", null, "members", Level.ERROR, "1 of 3 running");
+    line("kafka", "node2", "away", Level.ERROR, "kafka.service is failed");
+    line("kafka", "node3", "away", Level.ERROR, "kafka.service is not installed");
+    line("nfs", "node1", "away", Level.ERROR, "nfs-server.service is inactive");
+    line("hosts", "node4", "away", Level.ERROR, "no recent run");
+    cluster.failures.add(new Event.Failed("node4", "cannot be reached", "no route", "Look.", 4));
+
+    assertThat(cluster.page().problems())
+        .extracting(row -> row.title() + ": " + row.command())
+        .containsExactly(
+            "kafka · node2 away: start --only kafka --limit node2",
+            "kafka · node3 away: install --only kafka --limit node3",
+            "nfs · node1 away: install --only nfs --limit node1",
+            "hosts · node4 away: check --limit node4",
+            "kafka · members: null",
+            "kafka · no spare: null");
+    assertThat(cluster.page().verdict()).isEqualTo("Needs attention: 5 problems");
+    assertThat(cluster.page().file()).contains("cannot be reached · no route · Look.");
+  }
+
+  @Test
+  void aClosedGateLeadsToVerifyUnlessItNamesACommand() {
+    line("keeper", null, "quorum", Level.ERROR, "no leader");
+    line("keeper", null, "task", Level.ERROR, "failed. Run 'groundwork restart'.");
+    cluster.inventory = "ann's hosts.yaml";
+    assertThat(cluster.page().problems())
+        .extracting(ProblemRow::command)
+        .containsExactly("verify", null);
+    assertThat(cluster.page().command("verify"))
+        .isEqualTo("groundwork verify -i 'ann'\\''s hosts.yaml'");
+  }
+
+  @Test
+  void aStoppedBrokerIsOfflineBeforeKafkaHasNoticed() {
+    cluster.topic("orders", 3, 0);
+    cluster.read(5).broker(1, Presence.AWAY);
+    line("kafka", "node2", "away", Level.ERROR, "kafka.service is failed");
+
+    assertThat(topic().conditionText()).isEqualTo("1 offline");
+    assertThat(topic().grid()).contains("[1,\"offline\",100]").doesNotContain("[1,\"leader\"");
+    assertThat(cluster.page().file()).contains("orders-0, orders-1, orders-2");
+  }
+
+  @Test
+  void aBrokerWhoseSshFailsMayStillServe() {
+    cluster.topic("orders", 3, 0);
+    cluster.read(5).broker(1, Presence.UNKNOWN);
+    assertThat(topic().conditionText()).isEqualTo("in sync");
+  }
+
+  @Test
+  void replicasThatAreBehindCountAgainstTheMinimum() {
+    cluster.topic(
+        "orders",
+        List.of(
+            new PartitionUsage(new Partition(0, ALL, List.of(0, 1), List.of()), Map.of(), 0L),
+            new PartitionUsage(new Partition(0, ALL, List.of(0), List.of()), Map.of(), 0L)));
+    cluster.read(5);
+    assertThat(topic().conditionText()).isEqualTo("1 below min.insync.replicas");
+    assertThat(topic().grid()).contains("lacks a replica", "[2,\"behind\",0]");
+  }
+
+  @Test
+  void aMoveShowsItsProgressAndIsNoFault() {
+    Partition moving = new Partition(0, List.of(0, 2), List.of(0, 1), List.of(2));
+    cluster.topic(
+        "orders", List.of(new PartitionUsage(moving, Map.of(0, 400L, 1, 400L, 2, 100L), 0L)));
+    cluster.read(5);
+    assertThat(topic().conditionText()).isEqualTo("1 moving");
+    assertThat(topic().moved()).isEqualTo(25);
+    assertThat(topic().bytes()).isEqualTo(400);
+    assertThat(topic().grid()).contains("[2,\"arriving\",25]", "[1,\"leaving\",100]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 150, 20", "3, 150, 20", "2, 100, 0", "2, 7, –"})
+  void theRateCountsThePartitionsThatBothReadingsHave(int partitions, long end, String rate) {
+    cluster.topic("orders", 2, 100);
+    cluster.read(5);
+    assertThat(topic().rateText()).isEqualTo("–");
+    cluster.topic("orders", partitions, end);
+    cluster.read(5);
+    assertThat(topic().rateText()).isEqualTo(rate);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "604800000 | -1 | delete | 7 d",
+        "5400000 | 1000000 | compact,delete | 1 h 30 min, 1.0 MB per partition, compacted",
+        "604800000 | 1000000 | compact | compacted",
+        "-1 | -1 | delete | forever"
+      })
+  void retentionNamesOnlyWhatIsInForce(long millis, long bytes, String cleanup, String text) {
+    cluster.limits = new TopicLimits(millis, bytes, cleanup, 1);
+    cluster.topic("orders", 1, 0);
+    cluster.read(5);
+    assertThat(topic().retention()).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, UNKNOWN",
+    "5 9, GROWS",
+    "0 0 0 0 0 0 0 0 0 0 0 40 80, GROWS",
+    "10 90 30 80 20 60 10 95, STEADY",
+    "900 800 700 600, SHRINKS",
+    "0 500 500 500 500 500 500 500 500 500 500, STEADY"
+  })
+  void aLagGrowsOnlyWhenItLeavesItsFormerRange(String lags, LagTrend trend) {
+    for (String lag : lags.split(" ", -1)) {
+      cluster.group("billing", "orders", Long.parseLong(lag));
+      cluster.read(4);
+    }
+    assertThat(cluster.page().tables().groups().get(0).trend()).isEqualTo(trend);
+  }
+
+  @Test
+  void aLagThatCannotBeReadIsNotZero() {
+    cluster.group("billing", "orders", 500);
+    cluster.read(4).groups.put("billing", new GroupUsage("billing", "Stable", 0, false, List.of()));
+    GroupRow row = cluster.read(4).page().tables().groups().get(0);
+    assertThat(row.lag()).isEqualTo("unknown");
+    assertThat(row.trend()).isEqualTo(LagTrend.UNKNOWN);
+  }
+
+  @Test
+  void aMachineMayStopOnlyIfEachOfItsProcessesMay() {
+    ProcessRow unchecked = new ProcessRow("kubeadm", null, "", Presence.RUNNING);
+    ProcessRow free = unchecked.checked(false, new StopAnswer(null));
+    ProcessRow needed = unchecked.checked(false, new StopAnswer("last replica"));
+    MachineCard machine = cluster.machines.get("node1");
+    assertThat(machine.with(List.of(free, free), List.of()).stop()).isEqualTo(free.stop());
+    assertThat(machine.with(List.of(free, needed), List.of()).stop()).isEqualTo(needed.stop());
+    assertThat(machine.with(List.of(free, unchecked), List.of()).stop()).isNull();
+    assertThat(machine.with(List.of(), List.of()).stop()).isNull();
+  }
+}
