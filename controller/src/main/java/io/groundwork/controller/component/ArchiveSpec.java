@@ -94,6 +94,13 @@ public record ArchiveSpec(
    * @throws InvalidInputException if it is not a valid URL
    */
   public ArchiveUrl url() {
+    String login = UrlLogin.in(location);
+    if (login != null && UrlLogin.isAmbiguous(login)) {
+      throw new InvalidInputException(
+          shown(),
+          "not a valid URL: it has several @, and any of them could end the password",
+          "Write an @ in the password or in the path as %40.");
+    }
     try {
       URI uri = new URI(shown());
       if (isRemote() && uri.getRawAuthority() == null) {
@@ -101,9 +108,8 @@ public record ArchiveSpec(
       }
     } catch (URISyntaxException e) {
       throw new InvalidInputException(
-          shown(), "not a valid URL: " + e.getMessage(), "Set a valid URL.");
+          shown(), "not a valid URL: " + e.getMessage(), "Correct it; write a space as %20.");
     }
-    String login = UrlLogin.in(location);
     return new ArchiveUrl(shown(), login == null ? null : BasicLogin.parse(login));
   }
 

@@ -26,6 +26,11 @@
   next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/disks.md.
   lasts: true
 
+- name: download-failed
+  pattern: 'cannot download (?<url>https?://\S+): '
+  means: the host got no intact copy of ${url}, and has unpacked nothing of it
+  next: "Check the file on the server and the host's network, then run Groundwork again. With 'download: here', your machine sends the archive."
+
 # --- Kafka: data that belongs elsewhere ---
 
 - name: foreign-cluster

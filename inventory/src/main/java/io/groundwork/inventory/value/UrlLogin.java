@@ -9,12 +9,11 @@ import org.jspecify.annotations.Nullable;
  * as a slash, because a parser that refuses them would show them.
  */
 public final class UrlLogin {
-  private static final String SERVER = "(?:\\[[^\\]]*]|[^:/?#@]*)(?::[0-9]*)?(?:[/?#].*)?";
+  /** A server follows the scheme directly. An @ after it belongs to the path. */
+  private static final Pattern WITHOUT_LOGIN =
+      Pattern.compile("(?s)\\s*\\w+://(?:\\[[^\\]]*]|[^:/?#@]*)(?::[0-9]+)?[/?#].*");
 
-  /** The server ends at the first slash. An @ after that belongs to the path. */
-  private static final Pattern WELL_FORMED =
-      Pattern.compile("(?s)\\s*\\w+://(?:(?<login>[^/?#]*)@)?" + SERVER);
-
+  private static final Pattern AMBIGUOUS = Pattern.compile("@[^/?#]*+[/?#]");
   private static final Pattern UP_TO_LAST_AT = Pattern.compile("(?s)\\s*\\w+://(?<login>.*)@.*");
   private static final Pattern PROXY = Pattern.compile("(?s)\\s*(?:\\w+://)?(?<login>.*)@.*");
 
@@ -40,6 +39,14 @@ public final class UrlLogin {
         : url.substring(0, found.start("login")) + url.substring(found.end("login") + 1);
   }
 
+  /**
+   * Checks whether an @ of the login could also be the one before the server. Such a URL must not be
+   * used, because a part of the password might be taken for a server, or be sent to the wrong one.
+   */
+  public static boolean isAmbiguous(String login) {
+    return AMBIGUOUS.matcher(login).find();
+  }
+
   /** Returns the password of a login. A user without one is a token, and so the secret itself. */
   public static String secretOf(String login) {
     String password = login.substring(login.indexOf(':') + 1);
@@ -47,13 +54,10 @@ public final class UrlLogin {
   }
 
   private static @Nullable Matcher find(String url) {
-    if (url.indexOf('@') < 0) {
+    if (url.indexOf('@') < 0 || WITHOUT_LOGIN.matcher(url).matches()) {
       return null;
     }
-    Matcher found = WELL_FORMED.matcher(url);
-    if (!found.matches()) {
-      found = UP_TO_LAST_AT.matcher(url);
-    }
-    return found.matches() && found.group("login") != null ? found : null;
+    Matcher found = UP_TO_LAST_AT.matcher(url);
+    return found.matches() ? found : null;
   }
 }

@@ -150,7 +150,7 @@ public final class StatusReader {
     Map<String, ArchiveFile> archives = new HashMap<>();
     for (ArchiveSpec spec : ArchiveSpec.all(reached.inventory(), runInputs.components().values())) {
       archives.put(
-          spec.location(), new ArchiveFile(spec.location(), "sha256", "", 0, 0, "", RELEASE));
+          spec.location(), new ArchiveFile(spec.shown(), "sha256", "", 0, 0, "", RELEASE));
     }
     return new PlanContext(reached.inventory(), reached.facts(), archives, reached.unreachable());
   }

@@ -58,6 +58,8 @@ class DownloadSettingsTest {
         .singleElement()
         .asString()
         .startsWith("4 not a valid URL: it names no server");
+    assertThat(problems("https://ci:hun@te/r2@m/jdk.tar.gz", "hosts", "http://p:3128"))
+        .contains("4 not a valid URL: it has several @, and any of them could end the password");
   }
 
   @Test
