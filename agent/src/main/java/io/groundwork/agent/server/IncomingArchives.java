@@ -75,7 +75,8 @@ final class IncomingArchives implements ArchiveFetcher {
     try {
       return downloader.open(download, progress);
     } catch (IOException e) {
-      throw new IOException("cannot download " + download.source() + ": " + HttpErrors.HOST.of(e), e);
+      throw new IOException(
+          "cannot download " + download.source() + ": " + HttpErrors.HOST.of(e), e);
     }
   }
 

@@ -238,6 +238,29 @@ class DownloadByHostsTest {
   }
 
   @Test
+  void connectAndItsPlugInsFollowKafkaUnlessTheySayOtherwise() {
+    PlanContextBuilder kafka = PlanContextBuilder.kafka4().addKafka4Node(4, "[kafka-connect]");
+    kafka.set("/components/kafka/archive", "https://mirror.invalid/kafka_2.13-4.4.0.tgz");
+    kafka.set("/components/kafka/download", "hosts");
+    kafka.set("/components/kafka-connect/plugins/a", "{archive: 'https://mirror.invalid/a.zip'}");
+    kafka.set("/components/kafka-connect/plugins/b", "{archive: /b.zip}");
+    assertThat(downloadsOfNode4(kafka)).containsExactly("kafka_2.13-4.4.0.tgz", "a.zip");
+
+    kafka.set("/components/kafka-connect/download", "here");
+    assertThat(downloadsOfNode4(kafka)).isEmpty();
+
+    kafka.set("/components/kafka-connect/plugins/a/download", "hosts");
+    assertThat(downloadsOfNode4(kafka)).containsExactly("a.zip");
+  }
+
+  private static List<String> downloadsOfNode4(PlanContextBuilder kafka) {
+    return new RunScenario(kafka)
+        .inputs().downloads(kafka.host("node4")).archives().stream()
+            .map(spec -> spec.url().name())
+            .toList();
+  }
+
+  @Test
   void plugInsFollowKafkaAndSwitchingChangesNoResource() {
     PlanContextBuilder kafka = PlanContextBuilder.kafka4();
     kafka.set("/components/kafka/archive", "https://mirror.invalid/kafka_2.13-4.4.0.tgz");

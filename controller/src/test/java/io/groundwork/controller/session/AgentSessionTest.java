@@ -123,7 +123,8 @@ class AgentSessionTest {
       sessions.add(session);
 
       assertThat(fetched(session, digest))
-          .isEqualTo("failed: cannot download " + url + ": the server responded with 404 Not Found");
+          .isEqualTo(
+              "failed: cannot download " + url + ": the server responded with 404 Not Found");
       mirror.files.put("/a.tgz", bytes);
       assertThat(fetched(session, digest)).isEqualTo(bytes.length + " bytes");
       assertThat(progress).isSorted().endsWith((long) bytes.length);

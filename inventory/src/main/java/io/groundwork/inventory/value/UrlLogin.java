@@ -40,8 +40,9 @@ public final class UrlLogin {
   }
 
   /**
-   * Checks whether an @ of the login could also be the one before the server. Such a URL must not be
-   * used, because a part of the password might be taken for a server, or be sent to the wrong one.
+   * Checks whether an @ of the login could also be the one before the server. Such a URL must not
+   * be used, because a part of the password might be taken for a server, or be sent to the wrong
+   * one.
    */
   public static boolean isAmbiguous(String login) {
     return AMBIGUOUS.matcher(login).find();

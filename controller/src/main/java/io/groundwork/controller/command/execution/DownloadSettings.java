@@ -44,7 +44,8 @@ final class DownloadSettings {
     try {
       var unused = spec.url();
     } catch (InvalidInputException e) {
-      problems.error(e.failure().why(), e.failure().nextStep(), place(spec, spec.asIs() ? "file" : "archive"));
+      problems.error(
+          e.failure().why(), e.failure().nextStep(), place(spec, spec.asIs() ? "file" : "archive"));
     }
   }
 

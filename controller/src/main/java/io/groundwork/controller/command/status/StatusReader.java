@@ -149,8 +149,7 @@ public final class StatusReader {
   public static PlanContext withoutArchives(RunInputs runInputs, PlanContext reached) {
     Map<String, ArchiveFile> archives = new HashMap<>();
     for (ArchiveSpec spec : ArchiveSpec.all(reached.inventory(), runInputs.components().values())) {
-      archives.put(
-          spec.location(), new ArchiveFile(spec.shown(), "sha256", "", 0, 0, "", RELEASE));
+      archives.put(spec.location(), new ArchiveFile(spec.shown(), "sha256", "", 0, 0, "", RELEASE));
     }
     return new PlanContext(reached.inventory(), reached.facts(), archives, reached.unreachable());
   }

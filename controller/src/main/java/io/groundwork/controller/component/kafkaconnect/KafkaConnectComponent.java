@@ -141,7 +141,7 @@ public final class KafkaConnectComponent
           .archive(release.archive())
           .evidence(ProgramDirectory.evidence(release.product()));
     }
-    PluginSet.archives(host).forEach(requirements::archive);
+    PluginSet.archives(inventory, host).forEach(requirements::archive);
     return requirements;
   }
 

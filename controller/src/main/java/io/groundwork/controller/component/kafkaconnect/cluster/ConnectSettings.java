@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
@@ -17,6 +18,7 @@ public record ConnectSettings(
         @Nullable String archive,
     @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
     @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
+    @Setting(doc = DownloadPlace.DOC + " Default: that of kafka.") @Nullable DownloadPlace download,
     @Setting(doc = "Port of the REST interface.", value = "8083") int port,
     @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g") Heap heap,
     @Setting(doc = "Additional JVM options, for example [-Xss1m].", value = "[]")
@@ -38,5 +40,7 @@ public record ConnectSettings(
               elsewhere = {"file", "url", "path"})
           String archive,
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
-      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256) {}
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC + " Default: that of kafka-connect.")
+          @Nullable DownloadPlace download) {}
 }

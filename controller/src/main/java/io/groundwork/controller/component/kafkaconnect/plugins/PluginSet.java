@@ -7,14 +7,17 @@ import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,19 +56,21 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
   }
 
   /** Returns the archives that the host of a worker must receive. */
-  public static List<ArchiveSpec> archives(Host host) {
+  public static List<ArchiveSpec> archives(Inventory inventory, Host host) {
+    DownloadPlace inherited = WorkerRelease.download(inventory, host);
     return new TreeMap<>(Worker.settings(host).plugins())
         .entrySet().stream()
             .map(
                 each ->
                     new ArchiveSpec(
-                        setting(each.getKey()),
-                        null,
-                        each.getValue().archive(),
-                        each.getValue().sha512(),
-                        each.getValue().sha256(),
-                        host.name(),
-                        true))
+                            setting(each.getKey()),
+                            null,
+                            each.getValue().archive(),
+                            each.getValue().sha512(),
+                            each.getValue().sha256(),
+                            host.name(),
+                            true)
+                        .downloadedOn(each.getValue().download(), inherited))
             .toList();
   }
 
