@@ -9,7 +9,7 @@
 !{var tables = page.tables();}
 @template.layout(title = page.subject().cluster() + " · " + page.verdict(), css = css, script = script, policy = policy, content = @`
 <div id="console" data-live="${String.valueOf(isLive)}" data-now="${page.now().toEpochMilli()}">
-<p id="lost" class="failure" role="alert" hidden><b>The console does not answer.</b> These figures are no longer refreshed. If it has ended, run <code>groundwork console</code> again and open its new address.</p>
+<p id="lost" class="failure" role="alert" hidden></p>
 <header class="top state-${page.state()}">
   <div>
     <p class="brand">Groundwork</p>

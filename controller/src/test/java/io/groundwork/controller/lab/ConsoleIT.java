@@ -59,12 +59,12 @@ class ConsoleIT {
   }
 
   @AfterEach
-  void end() throws IOException {
-    try (BrowserTab closing = tab) {
-      assertThat(closing.requests()).allMatch(request -> request.startsWith(address));
-    } finally {
+  void end() throws IOException, InterruptedException {
+    try (BrowserTab open = tab) {
       console.interrupt();
       console.await(SETTLED).expectExit(130);
+      open.awaitText(SETTLED, "#lost", "The console does not answer");
+      assertThat(open.requests()).allMatch(request -> request.startsWith(address));
     }
   }
 

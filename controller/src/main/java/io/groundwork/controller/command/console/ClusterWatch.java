@@ -164,8 +164,12 @@ final class ClusterWatch implements AutoCloseable {
   }
 
   private void askUsage(RunContext context, PlanContext planContext) {
-    Brokers brokers = Brokers.of(planContext).orElse(null);
     if (!hasKafka(context)) {
+      return;
+    }
+    Brokers brokers = Brokers.of(planContext).orElse(null);
+    if (brokers == null && !planContext.hostsWith(Broker.NAME).isEmpty()) {
+      history = history.failed("the id of a broker is unknown. Set kafka.id in the inventory.");
       return;
     }
     if (brokers == null || brokers.reachable().stream().noneMatch(ClusterWatch::runs)) {

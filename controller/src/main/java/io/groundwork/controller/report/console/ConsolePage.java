@@ -120,7 +120,7 @@ public final class ConsolePage {
     if (errors == 0 && isChecking()) {
       return picture == null ? "Connecting to the machines" : "Asking the clusters";
     }
-    return StatusLine.verdict(errors, count(Level.WARNING));
+    return isEmpty() ? "No cluster to check" : StatusLine.verdict(errors, count(Level.WARNING));
   }
 
   /** Returns the style of the verdict. */
@@ -128,7 +128,11 @@ public final class ConsolePage {
     if (count(Level.ERROR) > 0) {
       return "bad";
     }
-    return isChecking() ? "waiting" : count(Level.WARNING) > 0 ? "changed" : "good";
+    return isChecking() || isEmpty() ? "waiting" : count(Level.WARNING) > 0 ? "changed" : "good";
+  }
+
+  private boolean isEmpty() {
+    return problems.isEmpty() && clusters().isEmpty();
   }
 
   private int count(Level level) {

@@ -60,13 +60,10 @@ public record ProblemRow(
       return "check --limit " + line.host();
     }
     if (line.subject().equals(AWAY)) {
-      boolean isStarted =
-          !line.text().contains("is not installed") && startable.contains(line.component());
-      return (isStarted ? "start" : "install")
-          + " --only "
-          + line.component()
-          + " --limit "
-          + line.host();
+      String verb = startable.contains(line.component()) ? "start" : "install";
+      return line.text().contains("is not installed")
+          ? "install"
+          : verb + " --only " + line.component() + " --limit " + line.host();
     }
     if (line.text().contains("groundwork ")) {
       return null;

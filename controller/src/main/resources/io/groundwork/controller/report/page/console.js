@@ -7,6 +7,7 @@
   const PATIENCE_MILLIS = 20000;
   const STALE_SECONDS = 30;
   const FIRST_ROWS = 200;
+  const LOST = '✕ The console does not answer, so these figures are not refreshed. If it has ended, start it again and open its new address.';
   const LISTS = {topic: 'topics', group: 'consumers'};
   const REPLICAS = {leader: '★', 'in sync': '✓', behind: '!', offline: '✕', arriving: '→', leaving: '←'};
 
@@ -150,7 +151,7 @@
     const isOne = Object.hasOwn(LISTS, kind);
     const view = views.find((each) => each.dataset.view === (isOne ? LISTS[kind] : kind)) || views[0];
     page.querySelector('#to-' + view.dataset.view).setAttribute('aria-current', 'page');
-    page.querySelector('#lost').hidden = !isLost;
+    Object.assign(page.querySelector('#lost'), {hidden: !isLost, textContent: isLost ? LOST : ''});
     if (isOne && view !== views[0]) showOne(view, kind, name);
     for (const each of views) {
       each.hidden = each !== view;

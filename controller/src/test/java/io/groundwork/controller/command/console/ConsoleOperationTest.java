@@ -19,6 +19,8 @@ import io.groundwork.controller.fixture.FactsBuilder;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.history.RunLogs;
+import io.groundwork.controller.report.page.BrowserTab;
+import io.groundwork.controller.report.page.HeadlessBrowser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the console on simulated hosts, with a component that it does not know. */
@@ -112,7 +115,7 @@ class ConsoleOperationTest {
     address = listening.join();
   }
 
-  private static String text(String html) {
+  static String text(String html) {
     return html.replaceAll("(?s)<(style|script)>.*?</\\1>|<[^>]*>", " ").replaceAll("\\s+", " ");
   }
 
@@ -199,6 +202,28 @@ class ConsoleOperationTest {
     assertThat(awaitPage("hosts · b away")).contains("has been silent", "1 of 1 running");
     clockOfB.complete(new Answer.Text("0"));
     assertThat(awaitPage("Healthy")).contains("2 of 2 machines");
+  }
+
+  @Test
+  @Timeout(180)
+  @ExtendWith(HeadlessBrowser.class)
+  void anOpenPageRefreshesItselfKeepsItsFocusAndSaysWhenTheConsoleHasEnded() throws Exception {
+    Duration limit = Duration.ofSeconds(40);
+    serve();
+    try (BrowserTab tab = new BrowserTab(work)) {
+      tab.open(address);
+      tab.awaitText(limit, "header", "Healthy", "s old · refreshes itself");
+      tab.tabTo("Overview");
+      quorum = () -> new Verdict.NotYet("no leader");
+      tab.awaitText(limit, "#problems", "keeper · quorum · no leader");
+      assertThat(tab.evaluate("document.title")).isEqualTo("test · Needs attention: 1 problem");
+      assertThat(tab.text(":focus")).isEqualTo("Overview");
+      assertThat(tab.console()).isEmpty();
+
+      scenario.cancellation.cancel(CancelReason.INTERRUPTED);
+      tab.awaitText(limit, "#lost", "The console does not answer");
+      assertThat(tab.text("h1")).isEqualTo("test");
+    }
   }
 
   @Test

@@ -45,7 +45,7 @@ class ConsolePageTest {
         .extracting(row -> row.title() + ": " + row.command())
         .containsExactly(
             "kafka · node2 away: start --only kafka --limit node2",
-            "kafka · node3 away: install --only kafka --limit node3",
+            "kafka · node3 away: install",
             "nfs · node1 away: install --only nfs --limit node1",
             "hosts · node4 away: check --limit node4",
             "kafka · members: null",
