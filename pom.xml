@@ -12,6 +12,7 @@
   <modules>
     <module>inventory</module>
     <module>agent</module>
+    <module>agent/login</module>
     <module>agent/probe</module>
     <module>vagrant/tarballs</module>
     <module>controller</module>
@@ -34,6 +35,8 @@
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- The one in Kafka's tarball. -->
+    <jose4j.version>0.9.6</jose4j.version>
     <slf4j.version>2.0.18</slf4j.version>
     <jte.version>3.2.4</jte.version>
     <jte-plugin.version>3.2.3</jte-plugin.version>

@@ -34,6 +34,20 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Likewise. -->
+      <groupId>io.groundwork</groupId>
+      <artifactId>groundwork-login</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- The JDK's own providers do all that is needed, and loading another takes 100 ms. -->
       <groupId>com.hierynomus</groupId>
       <artifactId>sshj</artifactId>
@@ -236,6 +250,10 @@
                 <resource>
                   <directory>${project.basedir}/../agent/probe/target</directory>
                   <includes><include>groundwork-probe.jar</include></includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../agent/login/target</directory>
+                  <includes><include>groundwork-login.jar</include></includes>
                 </resource>
               </resources>
             </configuration>

@@ -54,6 +54,9 @@ public @interface Setting {
   /** What other programs call the setting. Such a key is refused, with this one as the hint. */
   String[] elsewhere() default {};
 
+  /** Words that people expect as a choice, but that are none: each as {@code WORD: hint}. */
+  String[] unsupported() default {};
+
   /** The smallest allowed number. */
   long min() default Long.MIN_VALUE;
 

@@ -3,6 +3,7 @@ package io.groundwork.probe;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -28,6 +29,9 @@ import io.groundwork.probe.connect.ConnectReader;
 import io.groundwork.probe.connect.ConnectorChanges;
 import io.groundwork.probe.connect.ConnectorWatch;
 import io.groundwork.probe.connect.WorkerGroupReader;
+import io.groundwork.probe.login.KdcTime;
+import io.groundwork.probe.login.TicketLogins;
+import io.groundwork.probe.login.TokenLogins;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
 import io.groundwork.probe.moves.PreferredLeaders;
@@ -87,6 +91,7 @@ public final class QueryDispatcher {
     addPartitions();
     addTopics();
     addSettings();
+    addLogins();
     addConnect();
   }
 
@@ -251,6 +256,14 @@ public final class QueryDispatcher {
     on(
         ConnectQuery.Delete.class,
         (q, time) -> new ConnectorChanges(q.worker(), time).delete(q.name()));
+  }
+
+  private void addLogins() {
+    on(LoginQuery.ForgedTokens.class, (q, time) -> TokenLogins.forged(q, time));
+    on(LoginQuery.RealToken.class, (q, time) -> TokenLogins.real(q, time));
+    on(LoginQuery.KdcClock.class, (q, time) -> KdcTime.compare(q));
+    on(LoginQuery.KeyAccepted.class, (q, time) -> TicketLogins.key(q));
+    on(LoginQuery.RealTicket.class, (q, time) -> TicketLogins.real(q, time));
   }
 
   private <Q extends NodeQuery> void on(Class<Q> type, Handler<Q> handler) {

@@ -13,6 +13,7 @@ public sealed interface NodeQuery
         ConnectQuery,
         KubernetesQuery,
         PluginScan,
+        LoginQuery,
         RebootQuery,
         MigrationQuery,
         QuotaQuery,

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  */
 public sealed interface Resource
     permits Archive,
+        BinaryFile,
+        BinaryFile.Reverted,
         DataDisk,
         Directory,
         EnabledUnit,

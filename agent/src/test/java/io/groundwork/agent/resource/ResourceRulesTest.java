@@ -63,6 +63,8 @@ class ResourceRulesTest {
         new Directory("/etc/kafka", "root", "kafka", "0755", false),
         new File("/etc/kafka/server.properties", "broker.id=1\n", "root", "kafka", "0640", false),
         new File("/etc/kafka/password", "geheim\n", "kafka", "kafka", "0600", true),
+        new BinaryFile("/etc/kafka/keytab", "BQL/", "kafka", "0640"),
+        new BinaryFile.Reverted("/etc/kafka/keytab"),
         new FileCopy("/etc/kafka/copy", "/etc/kafka/password", "kafka"),
         new FileCopy.Reverted("/etc/kafka/copy", "/etc/kafka/password"),
         archive(TARBALL),

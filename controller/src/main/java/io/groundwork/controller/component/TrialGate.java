@@ -9,6 +9,11 @@ public interface TrialGate extends Gate {
   /** Runs the test once. */
   Verdict attempt(NodeTrials nodeTrials);
 
+  /** Returns the gate as verify runs it, which may demand more than the end of a change does. */
+  default TrialGate inVerify() {
+    return this;
+  }
+
   @Override
   default boolean writes() {
     return true;

@@ -23,10 +23,11 @@ import java.util.stream.Stream;
 /** Links the runtime image, and installs programs with their class-data archives. */
 final class RuntimeImage {
   // The modules that the agent (java.base) and the probe's ZooKeeper and Kafka clients load,
-  // determined with jdeps and by running them; jdk.crypto.ec is for encrypted connections.
+  // determined with jdeps and by running them; jdk.crypto.ec is for encrypted connections, and
+  // the two of jdk.security for Kerberos.
   private static final String MODULES =
       "java.base,java.logging,java.management,java.naming,java.security.jgss,java.security.sasl,"
-          + "java.xml,jdk.crypto.ec,jdk.unsupported";
+          + "java.xml,jdk.crypto.ec,jdk.security.auth,jdk.security.jgss,jdk.unsupported";
 
   /** Large files of a JDK that the agent does not read. */
   private static final Pattern UNUSED = Pattern.compile("src\\.zip|ct\\.sym|classes_.*\\.jsa");

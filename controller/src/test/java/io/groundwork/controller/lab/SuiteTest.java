@@ -54,7 +54,7 @@ class SuiteTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"inventory", "agent", "agent/probe"})
+  @ValueSource(strings = {"inventory", "agent", "agent/login", "agent/probe"})
   void modulesWithoutALabHaveNoLabTests(String module) throws IOException {
     try (Stream<Path> files = Files.walk(Lab.sources().resolve(module).resolve("src/test"))) {
       assertThat(files).noneMatch(file -> file.toString().endsWith("IT.java"));

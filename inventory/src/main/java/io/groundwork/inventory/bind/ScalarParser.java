@@ -40,7 +40,7 @@ final class ScalarParser {
       return truth(node, label);
     }
     if (settingType instanceof SettingType.Choice choice) {
-      return choice(choice, node, label);
+      return choice(choice, settingField, node, label);
     }
     if (settingType instanceof SettingType.Parsed parsed) {
       return parsed(parsed, node, label);
@@ -135,16 +135,24 @@ final class ScalarParser {
     };
   }
 
-  private @Nullable Object choice(SettingType.Choice choice, YamlScalar node, String label) {
+  private @Nullable Object choice(
+      SettingType.Choice choice, SettingField settingField, YamlScalar node, String label) {
     int index = choice.words().indexOf(node.text().toLowerCase(Locale.ROOT).replace('_', '-'));
     if (index >= 0) {
       return choice.values().get(index);
     }
     String words = String.join(", ", choice.words());
+    String start = node.text().toLowerCase(Locale.ROOT) + ": ";
+    String hint =
+        settingField.unsupported().stream()
+            .filter(each -> each.startsWith(start))
+            .map(each -> each.substring(start.length()))
+            .findFirst()
+            .orElseGet(() -> DidYouMean.suggest(node.text(), choice.words()));
     problems.error(
         node.location(),
         label + ": " + node.forMessage() + " is not valid, expected one of: " + words,
-        node.isInterpolated() ? null : DidYouMean.suggest(node.text(), choice.words()));
+        node.isInterpolated() ? null : hint);
     return null;
   }
 

@@ -91,6 +91,7 @@ public final class SettingsRecordType {
    * @param key as written in YAML
    * @param primitive whether its value cannot be null
    * @param elsewhere what other programs call it
+   * @param unsupported see {@link Setting#unsupported}
    */
   public record SettingField(
       String key,
@@ -104,7 +105,8 @@ public final class SettingsRecordType {
       long numberedFrom,
       long min,
       long max,
-      List<String> elsewhere) {
+      List<String> elsewhere,
+      List<String> unsupported) {
     private static final int HIGHEST_PORT = 65535;
 
     static SettingField of(
@@ -127,7 +129,8 @@ public final class SettingsRecordType {
           setting.numberedFrom(),
           min,
           max,
-          List.of(setting.elsewhere()));
+          List.of(setting.elsewhere()),
+          List.of(setting.unsupported()));
     }
 
     private static boolean isPort(String key, SettingType settingType) {

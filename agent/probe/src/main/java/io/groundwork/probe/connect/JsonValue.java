@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text of a string, number or boolean; otherwise null
  */
-record JsonValue(@Nullable String text, Map<String, JsonValue> members, List<JsonValue> elements) {
+public record JsonValue(
+    @Nullable String text, Map<String, JsonValue> members, List<JsonValue> elements) {
   /** JSON's null, or a member that is missing. */
-  static final JsonValue NONE = new JsonValue(null, Map.of(), List.of());
+  public static final JsonValue NONE = new JsonValue(null, Map.of(), List.of());
 
   private static final JsonFactory FACTORY = new JsonFactory();
 
   /** Parses a document; an empty one is {@link #NONE}. */
-  static JsonValue parse(byte[] document) throws IOException {
+  public static JsonValue parse(byte[] document) throws IOException {
     try (JsonParser json = FACTORY.createParser(document)) {
       return json.nextToken() == null ? NONE : read(json);
     }
@@ -54,7 +55,7 @@ record JsonValue(@Nullable String text, Map<String, JsonValue> members, List<Jso
   }
 
   /** Writes an object whose values are texts, or such objects. */
-  static byte[] write(Map<String, ?> object) throws IOException {
+  public static byte[] write(Map<String, ?> object) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
       write(object, json);
@@ -75,11 +76,11 @@ record JsonValue(@Nullable String text, Map<String, JsonValue> members, List<Jso
     json.writeEndObject();
   }
 
-  JsonValue get(String name) {
+  public JsonValue get(String name) {
     return members.getOrDefault(name, NONE);
   }
 
-  String textOr(String missing) {
+  public String textOr(String missing) {
     return text == null ? missing : text;
   }
 

@@ -13,6 +13,7 @@ import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.RebootQuery;
@@ -54,6 +55,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.TlsClient.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.HttpStatus.class, q -> SocketQueries.status(q));
+    on(LoginQuery.Document.class, q -> ProviderHttp.answer(q));
     on(NodeQuery.Metric.class, q -> SocketQueries.metric(q));
     on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));
     on(NodeQuery.NfsRoundTrip.class, q -> mounts.answer(q));

@@ -2,16 +2,18 @@ package io.groundwork.controller.command.generate;
 
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.component.kafka.accounts.ClientCredentials;
 import io.groundwork.controller.component.kafka.accounts.ClientFiles;
-import io.groundwork.controller.component.kafka.accounts.LibrdkafkaConfig;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.Inventory;
-import java.util.Map;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -19,13 +21,15 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "client",
     description = {
-      "Writes what a client of Kafka needs to log in as a user. Connects to no host.",
+      "Writes what a client of Kafka needs to log in as a user. Connects to no host, but asks an"
+          + " OAuth provider where clients get tokens.",
       "",
       "  client.properties      addresses and login, for Kafka's own tools and Java clients",
       "  librdkafka.properties  the same for kcat, and for Python, Go and .NET clients;",
       "                         with Kafka 4, a password needs librdkafka 2.6.1 or later",
       "  authority.pem          the certificate with which the client recognizes the brokers",
-      "  client.pem             the user's own key and certificate, if it logs in with one"
+      "  client.pem             the user's own key and certificate, if it logs in with one",
+      "  client.env             for OAuth and Kerberos: variables that clients need, too"
     },
     footer = {
       "",
@@ -33,7 +37,8 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork client orders -i hosts.yaml -o orders",
       "  kafka-topics.sh --bootstrap-server 10.0.0.11:9094 --list \\",
       "    --command-config orders/client.properties",
-      "  kcat -F orders/librdkafka.properties -L"
+      "  kcat -F orders/librdkafka.properties -L",
+      "  groundwork client etl -i hosts.yaml -o etl --keytab etl.keytab"
     })
 public final class ClientCommand implements Callable<Integer> {
   @ParentCommand private GlobalOptions options = new GlobalOptions();
@@ -43,19 +48,44 @@ public final class ClientCommand implements Callable<Integer> {
   @Parameters(paramLabel = "USER", description = "Name of a user in components.security.users.")
   private String user = "";
 
+  @Option(
+      names = "--secret-file",
+      paramLabel = "FILE",
+      description = "For OAuth: file with the client's secret at the provider.")
+  private @Nullable Path secret;
+
+  @Option(
+      names = "--keytab",
+      paramLabel = "FILE",
+      description = "For Kerberos: the client's keytab. Default: it uses the ticket from kinit.")
+  private @Nullable Path keytab;
+
+  @Option(
+      names = "--certificate",
+      paramLabel = "FILE",
+      description = "For a company certificate: the certificate and its intermediates, as PEM.")
+  private @Nullable Path certificate;
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "The certificate's key, if it is in another file.")
+  private @Nullable Path key;
+
   @Override
   public Integer call() {
     return new CommandExecution(options, CommandKind.REPORT).runOffline(this::write);
   }
 
   private void write(Inventory inventory, Report report) {
-    Map<String, String> files = ClientFiles.of(inventory, user, generated.directory());
-    files.forEach(
-        (name, text) ->
-            report.add(
-                new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
-    if (ClientFiles.havePassword(files) && LibrdkafkaConfig.needsNewVersion(inventory)) {
-      report.add(new Event.Note(null, "client", LibrdkafkaConfig.LIMIT));
-    }
+    ClientCredentials given = new ClientCredentials(secret, keytab, certificate, key);
+    ClientFiles client = ClientFiles.of(inventory, user, generated.directory(), given);
+    client
+        .files()
+        .forEach(
+            (name, text) ->
+                report.add(
+                    new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
+    client.notes().forEach(note -> report.add(new Event.Note(null, "client", note)));
   }
 }

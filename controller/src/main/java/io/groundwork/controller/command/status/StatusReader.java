@@ -175,7 +175,12 @@ public final class StatusReader {
         : phase.rollingRestartPolicy().availabilityRisks(serving, context.sessionPool()).stream()
             .map(
                 risk ->
-                    new StatusLine(phase.component(), null, "no spare", Level.WARNING, risk.seen()))
+                    new StatusLine(
+                        phase.component(),
+                        risk.host(),
+                        risk.host() == null ? "no spare" : risk.check(),
+                        Level.WARNING,
+                        risk.seen()))
             .toList();
   }
 

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
@@ -42,6 +43,9 @@ import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.controller.CombinedRecovery;
 import io.groundwork.controller.component.kafka.controller.CombinedValidation;
+import io.groundwork.controller.component.kafka.logins.ClusterLogins;
+import io.groundwork.controller.component.kafka.logins.LoginValidation;
+import io.groundwork.controller.component.kafka.logins.StartedLogins;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.migration.MigrationOutlook;
 import io.groundwork.controller.component.kafka.migration.MigrationValidation;
@@ -119,6 +123,7 @@ public final class KafkaComponent implements MemberComponent {
     KafkaValidation.check(inventory, problems);
     MigrationValidation.check(inventory, problems);
     CombinedValidation.check(inventory, problems);
+    LoginValidation.check(inventory, problems);
   }
 
   @Override
@@ -141,6 +146,7 @@ public final class KafkaComponent implements MemberComponent {
             .evidence(List.of(UsedAcceptances.EVIDENCE))
             .evidence(RunningProcess.evidence(Broker.UNIT, Broker.PROPERTIES));
     requirements.evidence(Broker.keptFiles(host).evidence());
+    requirements.evidence(StartedLogins.evidence(host)).waivers(ClusterLogins.waivers(host));
     if (settings.combined()) {
       requirements.evidence(QuorumLines.evidence(host));
     }
@@ -158,6 +164,7 @@ public final class KafkaComponent implements MemberComponent {
   public void preflightConditions(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     UnencryptedClients.check(planContext, conditions, findings);
+    ClusterLogins.of(planContext).ifPresent(logins -> logins.checkClients(conditions, findings));
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       Condition condition = conditions.get(host.name());
       if (condition != null) {
@@ -180,6 +187,12 @@ public final class KafkaComponent implements MemberComponent {
 
               new MigrationChecks(planContext, brokers, findings).check();
             });
+  }
+
+  @Override
+  public void preflightSources(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
+    ClusterLogins.of(planContext).ifPresent(all -> all.preflight(host, nodeQueries, findings));
   }
 
   @Override

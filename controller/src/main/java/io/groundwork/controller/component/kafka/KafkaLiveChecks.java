@@ -20,6 +20,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.component.kafka.controller.VoterEdits;
+import io.groundwork.controller.component.kafka.logins.StartedLogins;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
@@ -140,6 +141,15 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     return Brokers.of(planContext)
         .map(brokers -> new OneController(brokers).controllingBroker(nodeQueries))
         .orElse(null);
+  }
+
+  @Override
+  public void checkWork(NodeQueries nodeQueries, Findings findings) {
+    if (component.equals(Broker.NAME)) {
+      planContext
+          .hostsWith(Broker.NAME)
+          .forEach(host -> StartedLogins.of(planContext, host).checkKeys(findings));
+    }
   }
 
   @Override

@@ -37,6 +37,12 @@ public record SecuritySettings(
     @Setting(doc = "Encrypted port of Kafka's controllers.", value = "9096") int controllerPort,
     @Setting(doc = "Encrypted port of ZooKeeper for Kafka's brokers.", value = "2182")
         int zookeeperPort,
+    @Setting(
+            doc = "The provider for listeners and users with login: oauth.",
+            elsewhere = {"ldap", "oidc"})
+        @Nullable OAuthSettings oauth,
+    @Setting(doc = "The realm for listeners and users with login: kerberos.")
+        @Nullable KerberosSettings kerberos,
     @Setting(doc = "Users of Kafka by name. Others can do nothing.", value = "{}")
         Map<String, UserSettings> users,
     @Setting(doc = "Limits on each broker for every user who has none of its own.")

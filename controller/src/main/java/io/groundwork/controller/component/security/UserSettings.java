@@ -3,15 +3,25 @@ package io.groundwork.controller.component.security;
 import io.groundwork.inventory.Secret;
 import io.groundwork.inventory.Setting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A user of the clusters, and what it may do. */
 public record UserSettings(
     @Setting(
-            doc = "password, or certificate: 'groundwork client' writes what the client needs.",
-            value = "password")
+            doc =
+                "password or certificate, which Groundwork issues; oauth, kerberos or"
+                    + " company-certificate, which the company does. 'groundwork client' writes"
+                    + " what the client needs.",
+            value = "password",
+            unsupported = UserSettings.LDAP)
         Login login,
+    @Setting(
+            doc =
+                "What the company calls the user: the full subject of its certificate, the name in"
+                    + " its tokens, or its Kerberos principal. Default for the last two: its name here.")
+        @Nullable String subject,
     @Setting(
             doc =
                 "Password, from the environment or a file. Default: one that Groundwork computes;"
@@ -37,6 +47,11 @@ public record UserSettings(
     @Setting(doc = "Limits of the user on each broker: {write: 20MB/s, read: 50MB/s}.")
         @Nullable QuotaSettings quota) {
 
+  /** The answer to {@code login: ldap}. */
+  public static final String LDAP =
+      "ldap: Apache Kafka has no login with LDAP; use oauth, with a provider that reads your"
+          + " directory (docs/logins.md)";
+
   /** Creates the account of a service, which logs in with a computed password. */
   public static UserSettings ofService(
       int renewal,
@@ -44,13 +59,39 @@ public record UserSettings(
       List<String> groups,
       List<String> transactions) {
     return new UserSettings(
-        Login.PASSWORD, null, renewal, false, topics, groups, transactions, null);
+        Login.PASSWORD, null, null, renewal, false, topics, groups, transactions, null);
+  }
+
+  /**
+   * Returns the name under which Kafka has the user's rights and quotas. For a login of the company
+   * it begins with that login, so that it cannot be the name of anyone else.
+   */
+  public String principal(String name) {
+    return login.isOutside() ? login.word() + ":" + name : name;
+  }
+
+  /** Returns what the company calls the user, as the inventory has it. */
+  public String outsideName(String name) {
+    return subject == null ? name : subject;
   }
 
   /** How a user proves who it is. */
   public enum Login {
     PASSWORD,
-    CERTIFICATE
+    CERTIFICATE,
+    OAUTH,
+    KERBEROS,
+    COMPANY_CERTIFICATE;
+
+    /** Checks whether the company issues what the user shows. */
+    public boolean isOutside() {
+      return this != PASSWORD && this != CERTIFICATE;
+    }
+
+    /** Returns its name in the inventory. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   /** What a user may do with a topic. */

@@ -40,6 +40,16 @@ public final class UserValidation {
           "'" + name + "' is not a valid name of a user",
           "use letters, digits and . _ @ -, and none of " + String.join(", ", RESERVED));
     }
+    if (user.login().isOutside() && (user.password() != null || user.renewal() != 1)) {
+      return new Violation(
+          name + " logs in with " + user.login().word() + ", but has a password or a renewal",
+          "remove it: the company issues the login, and 'groundwork client' takes its files");
+    }
+    if (user.subject() != null && !user.login().isOutside()) {
+      return new Violation(
+          name + " has a subject, but Groundwork issues its " + user.login().word(),
+          "remove it, or set login: company-certificate, oauth or kerberos");
+    }
     if (user.password() != null && user.login() == Login.CERTIFICATE) {
       return new Violation(
           name + " logs in with a certificate, but has a password", "remove one of them");

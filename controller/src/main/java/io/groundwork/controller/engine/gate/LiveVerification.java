@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.gate;
 
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.report.RunAbortedException;
@@ -64,6 +65,7 @@ public final class LiveVerification {
         phaseList.phases().stream()
             .flatMap(phase -> phase.gates().stream())
             .filter(gate -> gate.writes() == writes && !gate.isPrecondition())
+            .map(gate -> gate instanceof TrialGate trial ? trial.inVerify() : gate)
             .toList();
     return List.copyOf(gateRunner.findClosedGates(gates).keySet());
   }

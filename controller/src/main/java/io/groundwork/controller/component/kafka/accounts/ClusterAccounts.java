@@ -51,7 +51,7 @@ public final class ClusterAccounts {
               if (user.login() == Login.PASSWORD) {
                 passwords.put(name, HostIdentity.password(inventory, name, user));
               }
-              rights.addAll(rights(name, user));
+              rights.addAll(rights(user.principal(name), user));
             });
     List<String> texts = rights.stream().map(KafkaRight::text).toList();
     boolean removesOthers = settings.otherUsers() == Others.REMOVE;

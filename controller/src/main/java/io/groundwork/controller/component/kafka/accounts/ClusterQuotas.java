@@ -66,7 +66,7 @@ public final class ClusterQuotas {
         .forEach(
             (name, user) -> {
               if (user.quota() != null) {
-                quotas.addAll(user.quota().quotas(name));
+                quotas.addAll(user.quota().quotas(user.principal(name)));
               }
             });
     return quotas;

@@ -78,8 +78,11 @@ public final class LibrdkafkaConfig {
     return inventory.with(Broker.NAME).stream().anyMatch(host -> Broker.settings(host).isKafka4());
   }
 
-  /** Returns the text for a user with a password. */
-  String withPassword(String user, String password) {
+  void add(String name, String value) {
+    lines.add(name + "=" + value);
+  }
+
+  void addPassword(String user, String password) {
     String line = "sasl.password=" + password;
     lines.add("# With Kafka 4, a password needs librdkafka 2.6.1 or later.");
     lines.add("security.protocol=SASL_SSL");
@@ -90,22 +93,13 @@ public final class LibrdkafkaConfig {
           "# kcat cannot read this password from a file: it is too long, or has outer spaces.");
     }
     lines.add(line);
-    return text();
-  }
-
-  /** Returns the text for a user whose key and certificate are in this file. */
-  String withCertificate(String path) {
-    lines.add("security.protocol=SSL");
-    lines.add("ssl.certificate.location=" + path);
-    lines.add("ssl.key.location=" + path);
-    return text();
   }
 
   private static boolean fits(String line) {
     return line.getBytes(StandardCharsets.UTF_8).length <= LINE_BYTES;
   }
 
-  private String text() {
+  String text() {
     return String.join("\n", lines) + "\n";
   }
 }

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.Launch;
+import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
@@ -82,6 +83,7 @@ public record BrokerService(
                 properties(broker, protocol),
                 JmxAgent.of(planContext, host, NAME)));
     files.addAll(broker.keptFiles().copies());
+    files.addAll(new BrokerLogins(planContext, broker).files());
     if (brokers.stage().usesZooKeeper() && host.has(SecuritySettings.NAME)) {
       EnsembleIdentity identity = new EnsembleIdentity(NAME);
       files.addAll(EnsembleCertificates.files(planContext, host, identity, NAME));
@@ -124,7 +126,10 @@ public record BrokerService(
       Broker broker, KafkaProcess process, Version protocol, ArchiveFile archive) {
     HostJdk jdk = HostJdk.of(planContext, broker.host());
     JmxAgent agent = JmxAgent.of(planContext, broker.host(), NAME);
-    List<String> options = Launch.options(ServerProperties.lines(brokers, broker, protocol));
+    List<String> options =
+        new ArrayList<>(Launch.options(ServerProperties.lines(brokers, broker, protocol)));
+    BrokerLogins logins = new BrokerLogins(planContext, broker);
+    options.addAll(logins.jvmOptions());
     KafkaSettings settings = broker.settings();
     return process
         .unit("Kafka broker " + broker.id(), jdk, PROPERTIES, agent)
@@ -139,7 +144,7 @@ public record BrokerService(
                 process.withLanguage(
                     planContext.facts(broker.host()),
                     broker.keptFiles().rewrite(settings.jvmOptions())),
-                Plugins.classPath(planContext, broker.host()),
+                logins.classPath(Plugins.classPath(planContext, broker.host())),
                 PROPERTIES))
         .sandbox(
             UnitSandbox.lines(

@@ -26,6 +26,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
+import io.groundwork.controller.component.kafka.logins.ClusterLogins;
 import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.LostPartitionsLed;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
@@ -64,6 +65,7 @@ public final class KafkaPhases {
     TopicPhases topics = new TopicPhases(planContext, brokers);
     List<Phase> later = new ArrayList<>(clusterChanges(brokers));
     later.addAll(topics.rest());
+    new ClusterLogins(planContext, brokers).phase().ifPresent(later::add);
     if (!retention.needsSecondRound()) {
       return phases(topics.settingsBefore(retention), brokers, later);
     }

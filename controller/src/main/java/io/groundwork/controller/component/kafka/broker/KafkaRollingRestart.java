@@ -18,6 +18,7 @@ import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
+import io.groundwork.controller.component.kafka.logins.ProviderAnswers;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
@@ -111,6 +112,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   @Override
   public List<Gate> stopGates(String host) {
     List<Gate> gates = new ArrayList<>(data(host, true));
+    gates.addAll(ProviderAnswers.before(planContext, brokers.brokerOn(host)));
     gates.add(new BrokersCanStop(brokers, Set.of(brokers.brokerOn(host).id())));
     combined().ifPresent(all -> gates.addAll(all.stopGates(Set.of(host), true)));
     return gates;
@@ -225,6 +227,8 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   public List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
     List<Finding> risks = new ArrayList<>(FeatureDowngrade.find(planContext, nodeQueries));
     risks.addAll(UnprotectedTopics.of(brokers, hosts, nodeQueries));
+    List<Broker> restarting = hosts.stream().map(brokers::brokerOn).toList();
+    risks.addAll(ProviderAnswers.risks(planContext, restarting, nodeQueries));
     RunningReassignment.warning(brokers, nodeQueries).ifPresent(risks::add);
     combined().ifPresent(all -> risks.addAll(all.availabilityRisks(hosts)));
     return risks;

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
@@ -53,6 +54,7 @@ public record ServerProperties(
       addControllers(properties, planContext, broker);
     }
     properties.putAll(ListenerLines.of(planContext, broker));
+    properties.putAll(new BrokerLogins(planContext, broker).lines());
     String listener = Objects.requireNonNull(properties.remove(KeptListeners.LISTENERS));
     String advertised = properties.remove(KeptListeners.ADVERTISED);
     if (broker.listeners().wanted().isPreferred()) {
@@ -104,6 +106,7 @@ public record ServerProperties(
     lines.put("log.dirs", String.join(",", broker.logDirectories().inKafkasOrder()));
     addControllers(lines, planContext, broker);
     lines.putAll(ListenerLines.of(planContext, broker));
+    lines.putAll(new BrokerLogins(planContext, broker).lines());
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import org.jspecify.annotations.Nullable;
@@ -23,20 +24,35 @@ public record ListenerSettings(
         @Nullable Integer advertisedPort,
     @Setting(
             doc =
-                "How clients log in: password, certificate, or none, which is not encrypted either.",
-            value = "password")
+                "How clients log in: password, certificate, oauth, kerberos, company-certificate, or"
+                    + " none, which is not encrypted either.",
+            value = "password",
+            unsupported = UserSettings.LDAP)
         ClientLogin login) {
 
   /** How clients log in. */
   public enum ClientLogin {
     PASSWORD("SASL_SSL"),
     CERTIFICATE("SSL"),
+    OAUTH("SASL_SSL"),
+    KERBEROS("SASL_SSL"),
+    COMPANY_CERTIFICATE("SSL"),
     NONE("PLAINTEXT");
 
     public final String protocol;
 
     ClientLogin(String protocol) {
       this.protocol = protocol;
+    }
+
+    /** Checks whether the company issues what clients show. */
+    public boolean isOutside() {
+      return this != NONE && UserSettings.Login.valueOf(name()).isOutside();
+    }
+
+    /** Returns its name in the inventory. */
+    public String word() {
+      return this == NONE ? "none" : UserSettings.Login.valueOf(name()).word();
     }
   }
 }

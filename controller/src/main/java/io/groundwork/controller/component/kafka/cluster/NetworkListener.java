@@ -38,7 +38,7 @@ public record NetworkListener(
               String advertised = settings.advertised();
               all.add(
                   new NetworkListener(
-                      name.toUpperCase(Locale.ROOT),
+                      kafkaName(name, settings.login()),
                       address,
                       advertised == null ? address : advertised.replace("{host}", host.name()),
                       settings.port(),
@@ -46,6 +46,16 @@ public record NetworkListener(
                       settings.login()));
             });
     return all;
+  }
+
+  /**
+   * Kafka stores the trusted certificates under a listener's name. The ending keeps the company's
+   * authority from a listener for Groundwork's own certificates that gets the same name later:
+   * there, any certificate of the company could name the super user.
+   */
+  private static String kafkaName(String name, ClientLogin login) {
+    return name.toUpperCase(Locale.ROOT)
+        + (login == ClientLogin.COMPANY_CERTIFICATE ? "-COMPANY" : "");
   }
 
   /** Returns the host's address in the network; empty if it has none there. */

@@ -13,10 +13,16 @@ import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.inventory.Host;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The certificates that running Kafka processes show. They are renewed without a restart. */
 public final class CertificatesInUse {
@@ -31,6 +37,8 @@ public final class CertificatesInUse {
     List<String> forClients = new ArrayList<>(List.of(KafkaListeners.SCRAM));
     broker.networks().stream()
         .filter(NetworkListener::isEncrypted)
+        // These trust another authority, and follow below.
+        .filter(network -> network.login() != ClientLogin.COMPANY_CERTIFICATE)
         .forEach(network -> forClients.add(network.name()));
     if (given.isEmpty()) {
       own.addAll(forClients);
@@ -85,20 +93,25 @@ public final class CertificatesInUse {
               identity.acceptedPath(planContext)));
     }
     for (NetworkListener network : broker.networks()) {
-      if (given.isPresent() && trustsUsers(broker, network)) {
+      boolean trustsCompany = network.login() == ClientLogin.COMPANY_CERTIFICATE;
+      if (given.isPresent() && (trustsCompany || trustsUsers(broker, network))) {
         certificates.add(
             new KafkaCertificate(
                 Broker.UNIT,
                 network.address(),
                 network.port(),
                 given.get().fingerprint(host),
-                identity.acceptedNames(planContext, host),
+                trustsCompany
+                    ? names(given.get().authority())
+                    : identity.acceptedNames(planContext, host),
                 servers,
                 false,
                 broker.id(),
                 lowerCase(List.of(network.name())),
                 GivenCertificates.PATH,
-                identity.acceptedPath(planContext)));
+                trustsCompany
+                    ? GivenCertificates.AUTHORITY_PATH
+                    : identity.acceptedPath(planContext)));
       }
     }
     return certificates;
@@ -131,5 +144,20 @@ public final class CertificatesInUse {
 
   private static List<String> lowerCase(List<String> listeners) {
     return listeners.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+  }
+
+  /** Returns the names of certificates as a broker shows them to clients. */
+  private static String names(String pem) {
+    try {
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
+          .stream()
+          .map(each -> ((X509Certificate) each).getSubjectX500Principal().getName())
+          .distinct()
+          .sorted()
+          .collect(Collectors.joining("; "));
+    } catch (CertificateException e) {
+      throw new IllegalStateException("the authority was valid a moment ago", e);
+    }
   }
 }

@@ -101,11 +101,13 @@ public final class ListenerLines {
   }
 
   /**
-   * Returns the further listeners. Those with a login need the certificates of an encrypted one.
+   * Returns the further listeners. Those with a login need the certificates of an encrypted one,
+   * and those with a login of the company wait until the cluster checks rights.
    */
   private List<NetworkListener> networks(Broker broker) {
     return broker.networks().stream()
         .filter(network -> !network.isEncrypted() || listeners.wanted().isEncrypted())
+        .filter(network -> !network.login().isOutside() || listeners.wanted().isPreferred())
         .toList();
   }
 
@@ -180,7 +182,8 @@ public final class ListenerLines {
     }
   }
 
-  static String prefix(String listener) {
+  /** Returns what precedes a property for one listener. */
+  public static String prefix(String listener) {
     return "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
   }
 }

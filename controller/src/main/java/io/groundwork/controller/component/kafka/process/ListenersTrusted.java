@@ -79,9 +79,6 @@ public record ListenersTrusted(Broker broker) implements Gate {
               new NodeQuery.TlsClient(at.host(), at.port(), named.host(), authority, MILLIS));
       if (answer instanceof Answer.Text expiry) {
         proofs.add(named + " until " + expiry.text());
-      } else if (Verdict.closed(answer) instanceof Verdict.NotYet && usesOauth(properties, bound)) {
-        // A broker starts without this listener if the provider is away. Another check reports it.
-        proofs.add(named + " does not answer");
       } else {
         return new Verdict.NotYet(
             "listener " + bound.name() + " as " + named + ": " + Verdict.closed(answer).why());
@@ -105,10 +102,5 @@ public record ListenersTrusted(Broker broker) implements Gate {
       return identity.authorityPath();
     }
     return GivenCertificates.PATH.equals(keystore) ? GivenCertificates.AUTHORITY_PATH : null;
-  }
-
-  private static boolean usesOauth(Map<String, String> properties, KeptListener listener) {
-    return "OAUTHBEARER"
-        .equals(properties.get(ListenerLines.prefix(listener.name()) + "sasl.enabled.mechanisms"));
   }
 }

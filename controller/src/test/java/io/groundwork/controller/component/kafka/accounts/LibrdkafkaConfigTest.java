@@ -58,7 +58,7 @@ class LibrdkafkaConfigTest {
   void theAddressesOfALargeClusterAreCutToWhatKcatReads() {
     List<String> servers =
         IntStream.range(0, 100).mapToObj(i -> "broker" + i + ".example.com:9095").toList();
-    assertThat(new LibrdkafkaConfig(servers, "/a.pem").withCertificate("/c.pem").lines())
+    assertThat(new LibrdkafkaConfig(servers, "/a.pem").text().lines())
         .filteredOn(line -> line.startsWith("bootstrap.servers=broker0"))
         .singleElement()
         .matches(line -> line.length() < 511 && line.endsWith(":9095"));

@@ -1,0 +1,58 @@
+package io.groundwork.probe.login;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.LoginQuery;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class KdcTimeTest {
+
+  /** Asks a server that answers every request with these bytes. */
+  private static Answer ask(String reply) throws Exception {
+    try (ServerSocket kdc = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      LoginQuery.KdcClock query =
+          new LoginQuery.KdcClock("127.0.0.1", kdc.getLocalPort(), "EXAMPLE.COM", 20_000);
+      CompletableFuture<Answer> answer =
+          CompletableFuture.supplyAsync(() -> KdcTime.compare(query));
+      try (Socket client = kdc.accept()) {
+        DataInputStream in = new DataInputStream(client.getInputStream());
+        assertThat(new String(in.readNBytes(in.readInt()), ISO_8859_1))
+            .startsWith("j")
+            .contains("krbtgt", "EXAMPLE.COM");
+        DataOutputStream out = new DataOutputStream(client.getOutputStream());
+        out.writeInt(reply.length());
+        out.writeBytes(reply);
+        return answer.get();
+      }
+    }
+  }
+
+  private static String time(int field, Instant instant) {
+    String text =
+        DateTimeFormatter.ofPattern("uuuuMMddHHmmssX").format(instant.atOffset(ZoneOffset.UTC));
+    return (char) (0xa0 + field) + "\021\030\017" + text;
+  }
+
+  @Test
+  void theServersTimeCountsAndNotTheClientsThatPrecedesIt() throws Exception {
+    Instant now = Instant.now();
+    Answer answer = ask("~\201\220" + time(2, now) + time(4, now.minusSeconds(600)));
+    assertThat(Long.parseLong(((Answer.Text) answer).text())).isBetween(600L, 660L);
+  }
+
+  @Test
+  void anotherServerIsNamedAsSuch() throws Exception {
+    assertThat(ask("SSH-2.0-OpenSSH").toString()).contains("does not answer like a KDC");
+  }
+}

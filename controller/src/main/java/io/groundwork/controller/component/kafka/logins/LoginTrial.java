@@ -1,0 +1,142 @@
+package io.groundwork.controller.component.kafka.logins;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.agent.query.LoginQuery.SaslListener;
+import io.groundwork.controller.component.NodeTrials;
+import io.groundwork.controller.component.TrialGate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
+import io.groundwork.controller.component.kafka.cluster.NetworkListener;
+import io.groundwork.controller.component.security.GivenCertificates;
+import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.controller.component.security.OAuthSettings;
+import io.groundwork.controller.component.security.OAuthSettings.TestClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Logs in to a broker's listener for tokens or tickets, from its own host.
+ *
+ * @param needsServer whether the gate stays closed while the company's server is away. That is so
+ *     in verify; a change, such as the start of a stopped broker, must not depend on that server.
+ */
+record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsServer)
+    implements TrialGate {
+  private static final int MILLIS = 20_000;
+
+  /** How a broker without keys refuses every token. */
+  private static final String NO_KEYS = "has no keys";
+
+  @Override
+  public String name() {
+    return listener.login().word() + " login at port " + listener.port();
+  }
+
+  @Override
+  public String component() {
+    return Broker.NAME;
+  }
+
+  @Override
+  public String host() {
+    return logins.broker().name();
+  }
+
+  @Override
+  public List<String> probeHosts() {
+    return List.of(host());
+  }
+
+  @Override
+  public Duration timeout() {
+    return Duration.ofSeconds(20);
+  }
+
+  @Override
+  public TrialGate inVerify() {
+    return new LoginTrial(logins, listener, true);
+  }
+
+  @Override
+  public Verdict attempt(NodeTrials nodeTrials) {
+    return listener.login() == ClientLogin.OAUTH ? tokens(nodeTrials) : ticket(nodeTrials);
+  }
+
+  private Verdict tokens(NodeTrials nodeTrials) {
+    OAuthSettings oauth = logins.provider().settings();
+    Answer forged =
+        nodeTrials.attempt(
+            host(),
+            new LoginQuery.ForgedTokens(
+                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), MILLIS));
+    if (!(forged instanceof Answer.Text refusal)) {
+      return Verdict.closed(forged);
+    }
+    String refused = "an unsigned and a foreign token are refused; ";
+    ProviderAnswers provider = new ProviderAnswers(logins);
+    Verdict keys = provider.check(nodeTrials);
+    if (!(keys instanceof Verdict.Pass)) {
+      String proof = refused + "no real one was tried: " + keys.why();
+      boolean isAccepted = logins.broker().host().accept().contains(ProviderAnswers.CHECK);
+      return isAccepted ? new Verdict.Pass(proof) : untried(proof);
+    } else if (refusal.text().contains(NO_KEYS)) {
+      return new Verdict.NotYet("the host reaches the provider, but " + refusal.text());
+    }
+    TestClient client = oauth.testClient();
+    if (client == null) {
+      return new Verdict.Pass(refused + "no real one was tried, because there is no test_client");
+    }
+    LoginQuery.TokenRequest request;
+    try {
+      request =
+          new LoginQuery.TokenRequest(
+              logins.provider().tokenEndpoint(provider.trust(), p -> nodeTrials.ask(host(), p)),
+              provider.trust(),
+              client.id(),
+              client.secret().reveal(),
+              oauth.scope());
+    } catch (IOException e) {
+      return untried(refused + "no real one was tried: " + e.getMessage());
+    }
+    Answer real = nodeTrials.attempt(host(), new LoginQuery.RealToken(address(), request, MILLIS));
+    return real instanceof Answer.Text proof
+        ? new Verdict.Pass(refused + proof.text())
+        : Verdict.closed(real);
+  }
+
+  private Verdict ticket(NodeTrials nodeTrials) {
+    KerberosChecks checks = new KerberosChecks(logins);
+    LoginQuery.ServiceKey key = logins.realm().key(listener);
+    try {
+      long unused = checks.secondsAhead(nodeTrials);
+    } catch (IOException e) {
+      return untried("no ticket was tried: " + e.getMessage());
+    }
+    Verdict accepted = checks.key(key, nodeTrials);
+    if (accepted instanceof Verdict.Never) {
+      return untried("the KDC has another key for " + key.principal() + ": " + accepted.why());
+    } else if (!(accepted instanceof Verdict.Pass)) {
+      return new Verdict.Pass(
+          "no ticket was tried: " + key.principal() + " gets none itself: " + accepted.why());
+    }
+    return Verdict.ofText(
+        nodeTrials.attempt(
+            host(), new LoginQuery.RealTicket(address(), key, KerberosChecks.MILLIS)));
+  }
+
+  private Verdict untried(String why) {
+    return needsServer ? new Verdict.Never(why) : new Verdict.Pass(why);
+  }
+
+  private SaslListener address() {
+    return new SaslListener(
+        listener.address(),
+        listener.port(),
+        GivenCertificates.areGiven(logins.broker().host())
+            ? GivenCertificates.AUTHORITY_PATH
+            : new HostIdentity(Broker.NAME).authorityPath());
+  }
+}

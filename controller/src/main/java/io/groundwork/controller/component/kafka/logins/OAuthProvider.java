@@ -1,0 +1,127 @@
+package io.groundwork.controller.component.kafka.logins;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.agent.query.LoginQuery.ProviderTrust;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.security.OAuthSettings;
+import io.groundwork.controller.component.security.pki.Certificates;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.LocalPaths;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The OAuth provider of an inventory, and what it publishes.
+ *
+ * @param base the directory of the inventory
+ */
+public record OAuthProvider(OAuthSettings settings, Path base) {
+  private static final int MILLIS = 8000;
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** Reads the provider's documents, from a node or from this machine. */
+  public interface DocumentReader {
+    Answer read(LoginQuery.Document document);
+  }
+
+  /** Returns the provider of a host that has a listener for it. */
+  public static OAuthProvider of(Inventory inventory, Host host) {
+    return new OAuthProvider(
+        Objects.requireNonNull(KafkaListeners.settings(host).oauth()),
+        inventory.file().toAbsolutePath().resolveSibling(""));
+  }
+
+  /** Returns the certificates by which the provider is recognized; null for Java's own list. */
+  public @Nullable String authority() {
+    try {
+      return readAuthority();
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          "components.security.oauth.authority", String.valueOf(e.getMessage()), "Correct it.");
+    }
+  }
+
+  @Nullable String readAuthority() throws IOException {
+    String file = settings.authority();
+    if (file == null) {
+      return null;
+    }
+    return Certificates.pem(Certificates.read(LocalPaths.resolve(file, base)));
+  }
+
+  /**
+   * @param javaHome the JDK of a broker; null on this machine
+   */
+  public ProviderTrust trust(@Nullable String javaHome) {
+    return new ProviderTrust(authority(), javaHome);
+  }
+
+  /**
+   * Reads the provider's keys as a broker does, and returns where they are.
+   *
+   * @throws IOException with the reason if a broker would get none
+   */
+  String findKeys(ProviderTrust trust, DocumentReader reader) throws IOException {
+    String address = announced("jwks_uri", trust, reader);
+    if (!members(address, trust, reader).containsKey("kty")) {
+      throw new IOException(address + " lists no key");
+    }
+    return address;
+  }
+
+  /** Returns the address at which clients get tokens. */
+  public String tokenEndpoint(ProviderTrust trust, DocumentReader reader) throws IOException {
+    String given = settings.tokenEndpoint();
+    return given == null ? announced("token_endpoint", trust, reader) : given;
+  }
+
+  private String announced(String name, ProviderTrust trust, DocumentReader reader)
+      throws IOException {
+    String issuer = settings.issuer();
+    String discovery = issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration";
+    Map<String, String> members = members(discovery, trust, reader);
+    if (!issuer.equals(members.get("issuer"))) {
+      throw new IOException(
+          discovery + " names the issuer " + members.getOrDefault("issuer", "of nothing"));
+    }
+    String address = members.getOrDefault(name, "");
+    if (!address.startsWith("https://")
+        && !(address.startsWith("http://") && issuer.startsWith("http://"))) {
+      throw new IOException(discovery + " names no https address as " + name);
+    }
+    return address;
+  }
+
+  /** Returns the texts of a JSON document by name. Those at its top hide those further in. */
+  private static Map<String, String> members(String url, ProviderTrust trust, DocumentReader reader)
+      throws IOException {
+    Answer answer = reader.read(new LoginQuery.Document(url, trust, MILLIS));
+    if (!(answer instanceof Answer.Text document)) {
+      throw new IOException(Verdict.closed(answer).why());
+    }
+    Map<String, String> members = new HashMap<>();
+    try (JsonParser json = JSON.createParser(document.text())) {
+      while (json.nextToken() != null) {
+        boolean isAtTop = json.getParsingContext().getNestingDepth() == 1;
+        if (json.hasToken(JsonToken.VALUE_STRING)
+            && (isAtTop || !members.containsKey(json.currentName()))) {
+          members.put(json.currentName(), json.getText());
+        }
+      }
+    } catch (IOException e) {
+      throw new IOException(url + " does not answer in JSON", e);
+    }
+    return members;
+  }
+}

@@ -1,0 +1,123 @@
+package io.groundwork.controller.component.kafka.logins;
+
+import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
+import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Passes when a broker's host gets the keys of the OAuth provider. A broker would start without
+ * them, but no planned restart should rely on keys that cannot be renewed.
+ */
+public record ProviderAnswers(BrokerLogins logins) implements Gate {
+  /** The name of the check, under which the inventory also accepts a provider that is away. */
+  public static final String CHECK = "oauth-provider";
+
+  /** Returns the gate before a broker stops; none if it has no need, or the host accepts that. */
+  public static List<Gate> before(PlanContext planContext, Broker broker) {
+    BrokerLogins logins = new BrokerLogins(planContext, broker);
+    return logins.has(ClientLogin.OAUTH) && !broker.host().accept().contains(CHECK)
+        ? List.of(new ProviderAnswers(logins))
+        : List.of();
+  }
+
+  /** Refuses restarts before the first change. It names only the first host, to save the waits. */
+  public static List<Finding> risks(
+      PlanContext planContext, List<Broker> restarting, NodeQueries nodeQueries) {
+    Findings findings = new Findings();
+    for (Broker broker : restarting) {
+      if (findings.all().isEmpty() && StartedLogins.of(planContext, broker.host()).hasOAuth()) {
+        before(planContext, broker).stream()
+            .map(gate -> gate.check(nodeQueries))
+            .filter(verdict -> !(verdict instanceof Verdict.Pass))
+            .forEach(verdict -> refuse(findings, broker.host(), verdict.why()));
+      }
+    }
+    return findings.all();
+  }
+
+  /**
+   * Checks the provider for a broker that has never had it. One that joins brokers with keys, as
+   * after a rebuild, may start without.
+   */
+  static void preflight(BrokerLogins logins, NodeQueries nodeQueries, Findings findings) {
+    PlanContext planContext = logins.planContext();
+    Host host = logins.broker().host();
+    if (!logins.has(ClientLogin.OAUTH) || StartedLogins.of(planContext, host).hasOAuth()) {
+      return;
+    }
+    HostCheck check = new HostCheck(findings, host.name(), CHECK);
+    Verdict verdict = new ProviderAnswers(logins).check(nodeQueries);
+    boolean joins =
+        !logins.broker().process().isListening()
+            && planContext.hostsWith(Broker.NAME).stream()
+                .anyMatch(other -> StartedLogins.of(planContext, other).hasOAuth());
+    if (verdict instanceof Verdict.Pass pass) {
+      check.pass(pass.proof());
+    } else if (joins) {
+      check.warning(
+          verdict.why(), "this broker refuses tokens until it gets them", "Check the provider.");
+    } else {
+      refuse(findings, host, verdict.why());
+    }
+  }
+
+  private static void refuse(Findings findings, Host host, String seen) {
+    boolean unused =
+        AcceptedLimitations.reportLimitation(
+            findings,
+            host,
+            CHECK,
+            seen,
+            "a broker that starts now has only the keys that it has stored, if any",
+            "Check the provider and components.security.oauth, and run the command again.");
+  }
+
+  @Override
+  public String name() {
+    return "OAuth provider answers";
+  }
+
+  @Override
+  public String component() {
+    return Broker.NAME;
+  }
+
+  @Override
+  public String host() {
+    return logins.broker().name();
+  }
+
+  @Override
+  public Duration timeout() {
+    return Duration.ofSeconds(20);
+  }
+
+  @Override
+  public Verdict check(NodeQueries nodeQueries) {
+    try {
+      String keys = logins.provider().findKeys(trust(), page -> nodeQueries.ask(host(), page));
+      return new Verdict.Pass("keys at " + keys);
+    } catch (IOException e) {
+      return new Verdict.NotYet("no keys from the OAuth provider: " + e.getMessage());
+    }
+  }
+
+  LoginQuery.ProviderTrust trust() {
+    HostJdk jdk = JavaVersionCheck.jdkOrNull(logins.planContext(), logins.broker().host());
+    return logins.provider().trust(jdk == null ? null : jdk.home());
+  }
+}

@@ -1,0 +1,39 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.inventory.Secret;
+import io.groundwork.inventory.Setting;
+import org.jspecify.annotations.Nullable;
+
+/** The company's OAuth provider, whose tokens log clients in. */
+public record OAuthSettings(
+    @Setting(
+            doc =
+                "The provider's address, exactly as in the claim iss of its tokens. Brokers find"
+                    + " its keys there.",
+            required = true)
+        String issuer,
+    @Setting(doc = "What the claim aud of a token must contain.", required = true) String audience,
+    @Setting(
+            doc = "The claim that names the user. Never take one that users can edit.",
+            value = "sub")
+        String nameClaim,
+    @Setting(
+            doc =
+                "File with the authority of the provider's certificate, as PEM. Default: the"
+                    + " authorities that Java trusts.")
+        @Nullable String authority,
+    @Setting(doc = "The scope that clients ask for, if the provider needs one.")
+        @Nullable String scope,
+    @Setting(
+            doc =
+                "Where clients get tokens. Default: the address that the provider announces, for"
+                    + " which 'groundwork client' asks it.")
+        @Nullable String tokenEndpoint,
+    @Setting(doc = "A client of the provider, with which verify logs in. It needs no rights.")
+        @Nullable TestClient testClient) {
+
+  /** The credentials of a client at the provider. */
+  public record TestClient(
+      @Setting(doc = "The client's id.", required = true) String id,
+      @Setting(doc = "The client's secret.", required = true) Secret secret) {}
+}

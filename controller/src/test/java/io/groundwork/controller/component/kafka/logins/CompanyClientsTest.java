@@ -1,0 +1,72 @@
+package io.groundwork.controller.component.kafka.logins;
+
+import static io.groundwork.controller.component.kafka.logins.CompanyCluster.SECURITY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.controller.component.kafka.accounts.ClientCredentials;
+import io.groundwork.controller.component.kafka.accounts.ClientFiles;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class CompanyClientsTest {
+  @TempDir private Path folder;
+  @RegisterExtension private final CompanyCluster company = new CompanyCluster(() -> folder);
+
+  private ClientFiles files(PlanContextBuilder cluster, String user, ClientCredentials given) {
+    return ClientFiles.of(cluster.inventory(), user, Path.of("/srv/app"), given);
+  }
+
+  @Test
+  void aSecretGoesIntoBothFilesAndWithoutOneTheUserIsTold() throws IOException {
+    PlanContextBuilder cluster =
+        company.withLogins().set(SECURITY + "/oauth/token_endpoint", "https://login/token");
+    Path secret = Files.writeString(company.file("secret"), "\uFEFFa\"b\r\n");
+
+    Map<String, String> files =
+        files(cluster, "orders", new ClientCredentials(secret, null, null, null)).files();
+
+    assertThat(files.get("client.properties"))
+        .contains("10.77.0.11:9098", "clientId=\"orders\" clientSecret=\"a\\\\\"b\"");
+    assertThat(files.get("librdkafka.properties")).contains("client.secret=a\"b\n");
+    assertThat(files.get("client.env")).contains("allowed.urls=https://login/token'");
+    assertThat(files(cluster, "orders", ClientCredentials.NONE).notes())
+        .anyMatch(note -> note.contains("--secret-file"));
+  }
+
+  @Test
+  void withoutAKeytabAClientUsesItsTicketAtTheAdvertisedNames() throws IOException {
+    Map<String, String> files = files(company.withLogins(), "etl", ClientCredentials.NONE).files();
+
+    assertThat(files.get("client.properties"))
+        .contains("node1.Example.com:443,", "useTicketCache=\"true\"", "etl@EXAMPLE.COM");
+    assertThat(files.get("librdkafka.properties")).contains("before.relogin=0");
+    assertThat(files.get("krb5.conf")).contains("kdc = dc1\n", "kdc = dc2:750\n");
+  }
+
+  @Test
+  void aCertificateMustHaveItsKeyAndTheUsersSubject() throws IOException {
+    PlanContextBuilder cluster = company.withLogins();
+
+    assertThat(
+            files(cluster, "billing", certificate("billing", "billing")).files().get("client.pem"))
+        .containsSubsequence("BEGIN PRIVATE KEY", "BEGIN CERTIFICATE");
+    assertThatThrownBy(() -> files(cluster, "billing", certificate("billing", "node1")))
+        .hasMessageContaining("does not belong to");
+    assertThatThrownBy(() -> files(cluster, "billing", certificate("node1", "node1")))
+        .hasMessageContaining("is for CN=node1");
+    assertThatThrownBy(() -> files(cluster, "alice", certificate("billing", "billing")))
+        .hasMessageContaining("alice has login: password, which needs none");
+  }
+
+  private ClientCredentials certificate(String name, String key) {
+    return new ClientCredentials(
+        null, null, company.file(name + ".crt"), company.file(key + ".key"));
+  }
+}

@@ -1,0 +1,206 @@
+package io.groundwork.controller.component.kafka.logins;
+
+import static io.groundwork.controller.component.kafka.logins.CompanyCluster.ISSUER;
+import static io.groundwork.controller.component.kafka.logins.CompanyCluster.SECURITY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.NodeTrials;
+import io.groundwork.controller.component.TrialGate;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.FindingText;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LoginChecksTest {
+  @TempDir private Path folder;
+  @RegisterExtension private final CompanyCluster company = new CompanyCluster(() -> folder);
+  private static final String KEYS = "/var/cache/kafka/oauth-keys#";
+  private static final Answer AWAY = new Answer.Failure("Connection refused", false);
+
+  private final FakeCompany servers = new FakeCompany();
+
+  /** The company's servers, and a broker's answers to logins, as a node sees them. */
+  private static final class FakeCompany implements NodeTrials {
+    final Map<Class<?>, Answer> answers =
+        new HashMap<>(
+            Map.of(
+                LoginQuery.KdcClock.class, new Answer.Text("0"),
+                LoginQuery.KeyAccepted.class, new Answer.Text("accepted"),
+                LoginQuery.ForgedTokens.class, new Answer.Text("it is not signed"),
+                LoginQuery.RealToken.class, new Answer.Text("a token logs in"),
+                LoginQuery.RealTicket.class, new Answer.Text("a ticket logs in")));
+    String issuer = ISSUER;
+
+    @Override
+    public Answer ask(String host, NodeQuery.ReadOnly query) {
+      if (query instanceof LoginQuery.KdcClock clock && clock.host().equals("dc1")) {
+        return AWAY;
+      }
+      if (!(query instanceof LoginQuery.Document document)) {
+        return answers.getOrDefault(query.getClass(), AWAY);
+      }
+      String discovery =
+          """
+          {"mtls_endpoint_aliases": {"token_endpoint": "https://other/token"}, "issuer": "%s",
+           "jwks_uri": "https://login/keys", "token_endpoint": "https://login/token", "a": ["b"]}
+          """;
+      String text =
+          document.url().equals(ISSUER + "/.well-known/openid-configuration")
+              ? discovery.formatted(issuer)
+              : "{\"keys\": [{\"kty\": \"RSA\"}]}";
+      return answers.getOrDefault(query.getClass(), new Answer.Text(text));
+    }
+
+    @Override
+    public Answer attempt(String host, NodeQuery.Trial query) {
+      if (query instanceof LoginQuery.RealToken real) {
+        assertThat(real.request().endpoint()).isEqualTo("https://login/token");
+      }
+      return answers.get(query.getClass());
+    }
+  }
+
+  private List<String> preflight(PlanContextBuilder cluster) {
+    Findings findings = new Findings();
+    PlanContextBuilder.component("kafka")
+        .preflightSources(cluster.planContext(), cluster.host("node1"), servers, findings);
+    return FindingText.problems(findings.all());
+  }
+
+  private List<String> restart(PlanContextBuilder cluster) {
+    return FindingText.problems(
+            cluster.rollingRestartPolicy("kafka").availabilityRisks(cluster.hosts(), servers))
+        .stream()
+        .filter(line -> line.contains("oauth-provider"))
+        .toList();
+  }
+
+  private static TrialGate trial(PlanContextBuilder cluster, String login) {
+    return (TrialGate)
+        cluster.gates("kafka").stream()
+            .filter(gate -> gate.name().startsWith(login + " login"))
+            .findFirst()
+            .orElseThrow();
+  }
+
+  @Test
+  void aNewListenerNeedsTheProviderUnderItsOwnName() throws IOException {
+    PlanContextBuilder cluster = company.withLogins();
+    assertThat(preflight(cluster)).isEmpty();
+
+    servers.issuer = ISSUER + "/";
+    assertThat(preflight(cluster))
+        .singleElement()
+        .asString()
+        .startsWith("E node1 oauth-provider")
+        .endsWith("names the issuer " + ISSUER + "/");
+  }
+
+  @Test
+  void withoutTheProviderOnlyRestartsAreRefusedUnlessTheHostsAcceptIt() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    assertThat(restart(cluster)).isEmpty();
+
+    servers.answers.put(LoginQuery.Document.class, AWAY);
+    assertThat(preflight(cluster)).isEmpty();
+    assertThat(restart(cluster))
+        .containsExactly(
+            "E node1 oauth-provider: no keys from the OAuth provider: Connection refused");
+    assertThat(cluster.rollingRestartPolicy("kafka").stopGates("node2"))
+        .hasAtLeastOneElementOfType(ProviderAnswers.class);
+
+    cluster.hosts().forEach(host -> cluster.set("/hosts/" + host + "/accept", "[oauth-provider]"));
+    assertThat(restart(cluster)).isEmpty();
+    assertThat(cluster.rollingRestartPolicy("kafka").stopGates("node2"))
+        .doesNotHaveAnyElementsOfTypes(ProviderAnswers.class);
+  }
+
+  @Test
+  void aReinstalledBrokerComesBackWithoutTheProvider() throws IOException {
+    PlanContextBuilder cluster = company.running().reinstall("node1");
+    servers.answers.put(LoginQuery.Document.class, AWAY);
+    assertThat(preflight(cluster)).singleElement().asString().startsWith("W node1 oauth-provider");
+  }
+
+  @Test
+  void aBrokerWithOldKeysOrNoneIsReported() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    cluster.facts("node1").file(KEYS + "count=", "count=2").file(KEYS + "problem=", "");
+    cluster.facts("node2").file(KEYS + "count=", "count=2").file(KEYS + "problem=", "problem=x");
+    cluster.facts("node3").file(KEYS + "count=", "count=0").file(KEYS + "problem=", "problem=x");
+    Findings findings = new Findings();
+
+    PlanContextBuilder.component("kafka")
+        .liveChecks(cluster.planContext())
+        .checkWork(servers, findings);
+
+    assertThat(FindingText.problems(findings.all()))
+        .containsExactly(
+            "W node2 oauth-keys: the broker checks tokens with the last keys that it had",
+            "E node3 oauth-keys: the broker refuses all tokens, because it has no keys");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "59, ''",
+    "60, W node1 kerberos: the clock is 60 s ahead of the KDC's",
+    "-300, E node1 kerberos: the clock is 300 s behind the KDC's"
+  })
+  void theClockIsComparedWithTheFirstKdcThatAnswers(String ahead, String finding)
+      throws IOException {
+    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Text(ahead));
+    assertThat(String.join("", preflight(company.withLogins()))).isEqualTo(finding);
+  }
+
+  @Test
+  void anOutdatedKeytabIsAnErrorButAKdcThatIsAwayIsNot() throws IOException {
+    PlanContextBuilder cluster = company.withLogins();
+    servers.answers.put(LoginQuery.KeyAccepted.class, new Answer.Failure("Checksum failed", true));
+    assertThat(preflight(cluster)).singleElement().asString().startsWith("E node1 kerberos");
+
+    servers.answers.put(LoginQuery.KdcClock.class, AWAY);
+    assertThat(preflight(cluster))
+        .singleElement()
+        .asString()
+        .startsWith("W node1 kerberos: no KDC answers");
+  }
+
+  @Test
+  void theProofSaysWhetherARealTokenWasTried() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    assertThat(trial(cluster, "oauth").attempt(servers).toString()).contains("no test_client");
+
+    cluster.set(SECURITY + "/oauth/test_client", "{id: check, secret: word}");
+    assertThat(trial(cluster, "oauth").attempt(servers))
+        .isEqualTo(
+            new Verdict.Pass("an unsigned and a foreign token are refused; a token logs in"));
+
+    servers.answers.put(LoginQuery.ForgedTokens.class, new Answer.Failure("it accepts one", true));
+    assertThat(trial(cluster, "oauth").attempt(servers)).isInstanceOf(Verdict.Never.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"oauth", "kerberos"})
+  void aServerThatIsAwayFailsVerifyButNoChange(String login) throws IOException {
+    servers.answers.put(LoginQuery.Document.class, AWAY);
+    servers.answers.put(LoginQuery.KdcClock.class, AWAY);
+    TrialGate gate = trial(company.running(), login);
+
+    assertThat(gate.attempt(servers)).isInstanceOf(Verdict.Pass.class).asString().contains("tried");
+    assertThat(gate.inVerify().attempt(servers)).isInstanceOf(Verdict.Never.class);
+  }
+}
