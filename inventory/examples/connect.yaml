@@ -17,6 +17,16 @@ components:
     plugins:
       debezium:
         archive: /srv/dist/debezium-connector-postgres-3.7.1.Final-plugin.tar.gz
+    connectors:
+      shop:
+        class: io.debezium.connector.postgresql.PostgresConnector
+        properties:
+          database.hostname: db1.example.com
+          database.dbname: shop
+          database.user: shop
+          database.password: change-me        # better: "${env:SHOP_PASSWORD}"
+          plugin.name: pgoutput
+          topic.prefix: shop
 
 hosts:
   node1: {address: 10.77.0.11, roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
@@ -42,6 +43,9 @@ public record KafkaConnector(
   /** The aspect of the drift that is no setting. */
   public static final String STATE = "connector state";
 
+  /** The setting that counts the changes of the connector's file of secrets. */
+  public static final String GENERATION = "groundwork.generation";
+
   private static final String NOT_SET = "(not set)";
   private static final int READ_MILLIS = 15_000;
   private static final int CHANGE_MILLIS = 120_000;
@@ -56,6 +60,12 @@ public record KafkaConnector(
   @Override
   public String id() {
     return "connector " + name;
+  }
+
+  /** Connect names the cause. This worker's log would show the errors of other connectors. */
+  @Override
+  public DiagnosisRequest diagnosis() {
+    return DiagnosisRequest.ofPaths(List.of(), List.of());
   }
 
   @Override
@@ -83,7 +93,11 @@ public record KafkaConnector(
       String seen = present.settings().get(key);
       String value = settings.get(key);
       if (seen == null || !seen.equals(value)) {
-        drift.add(new Difference(key, shownFormer(key, seen, value), shown(value)));
+        drift.add(
+            new Difference(
+                key.equals(GENERATION) ? "generation of its secrets" : key,
+                shownFormer(key, seen, value),
+                shown(value)));
       }
     }
     return drift.drift();
@@ -179,7 +193,11 @@ public record KafkaConnector(
     Answer answer = node.ask(ConnectQuery.Await.after(port, name, state, needsTask, existed));
     if (!(answer instanceof Answer.Text)) {
       throw new IOException(
-          "the change is stored, but the connector has not followed: " + reason(answer));
+          "the change is stored, but the connector has not followed: "
+              + reason(answer)
+              + " · With unchanged settings, only 'groundwork restart --connector "
+              + name
+              + "' tries again");
     }
   }
 }

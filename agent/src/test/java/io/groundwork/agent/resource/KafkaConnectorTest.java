@@ -67,6 +67,14 @@ class KafkaConnectorTest {
   }
 
   @Test
+  void changedSecretsAloneReplaceTheSettings() {
+    cluster.put("shop", Map.of(KafkaConnector.GENERATION, "1"), State.RUNNING);
+    assertThat(change(Map.of(KafkaConnector.GENERATION, "2"), Target.RUNNING))
+        .containsExactly("generation of its secrets: 1 -> 2");
+    assertThat(cluster.changes).containsExactly("Put");
+  }
+
+  @Test
   void thePasswordsOfAConnectorThatOthersMadeAreNotShown() {
     cluster.put("shop", Map.of("pin", "hunter2", "url", "db:a;pwd=hunter3"), State.RUNNING);
     assertThat(change(Map.of("pin", "${file:/s:pin}"), Target.RUNNING))
@@ -88,7 +96,10 @@ class KafkaConnectorTest {
   void aTaskThatFailsAfterTheChangeIsAnErrorButNoDrift() {
     cluster.tasksFail = true;
     assertThat(apply(SHOP, Target.RUNNING).error())
-        .contains("connector shop", "task 0 has failed on 10.77.0.11:8083 with Refusal: no");
+        .contains(
+            "connector shop",
+            "task 0 has failed on 10.77.0.11:8083 with Refusal: no",
+            "restart --connector shop");
     assertThat(change(SHOP, Target.RUNNING)).isEmpty();
   }
 

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
@@ -34,7 +35,8 @@ public final class UnmatchedRights {
       NodeQueries nodeQueries,
       Findings findings) {
     Set<String> topics = new HashSet<>(TopicSettings.of(planContext.inventory()).keySet());
-    List<KafkaRight> rights = granted(drifted);
+    List<KafkaRight> rights =
+        granted(drifted, ServiceAccounts.with(Map.of(), planContext.inventory()).keySet());
     rights.removeIf(right -> matches(right, topics));
     if (topics.isEmpty() || rights.isEmpty()) {
       return;
@@ -62,8 +64,8 @@ public final class UnmatchedRights {
     }
   }
 
-  /** Returns the new rights on topics, except on those that their user may create. */
-  private static List<KafkaRight> granted(Map<Resource, Drift> drifted) {
+  /** Returns the new rights on topics, except on those that their user or a service may create. */
+  private static List<KafkaRight> granted(Map<Resource, Drift> drifted, Set<String> services) {
     List<KafkaRight> rights = new ArrayList<>();
     drifted.forEach(
         (resource, drift) -> {
@@ -73,10 +75,20 @@ public final class UnmatchedRights {
                 .map(KafkaRight::parse)
                 .filter(right -> right.type().equals("TOPIC"))
                 .filter(right -> !accounts.rights().contains(creation(right).text()))
+                .filter(right -> !isCreatedBy(services, right, accounts))
                 .forEach(rights::add);
           }
         });
     return rights;
+  }
+
+  private static boolean isCreatedBy(
+      Set<String> services, KafkaRight right, KafkaAccounts accounts) {
+    return accounts.rights().stream()
+        .map(KafkaRight::parse)
+        .filter(other -> services.contains(other.user()) && other.equals(creation(other)))
+        .anyMatch(
+            other -> matches(other, Set.of(right.name())) || matches(right, Set.of(other.name())));
   }
 
   private static KafkaRight creation(KafkaRight right) {

@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * that contains a secret goes into the file as a whole.
  */
 final class PlannedConnector {
-  /** The setting with the generation of the {@link SecretsFile}. */
-  static final String GENERATION = "groundwork.generation";
-
   /** The settings with which the clients that Connect creates for a connector log in. */
   static final List<String> LOGINS =
       List.of(
@@ -35,7 +32,11 @@ final class PlannedConnector {
 
   /** Connect reads these before it looks references up. */
   static final Set<String> OWN_SETTINGS =
-      Set.of(ConnectorState.NAME, ConnectorState.CLASS, WantedConnector.TASKS, GENERATION);
+      Set.of(
+          ConnectorState.NAME,
+          ConnectorState.CLASS,
+          WantedConnector.TASKS,
+          KafkaConnector.GENERATION);
 
   private final WantedConnector wanted;
   private final Map<String, String> clear;
@@ -67,7 +68,7 @@ final class PlannedConnector {
     this.file = new SecretsFile(planContext, wanted.name(), secrets);
     this.generation = file.generation(workers);
     if (!secrets.isEmpty()) {
-      stored.put(GENERATION, Integer.toString(generation));
+      stored.put(KafkaConnector.GENERATION, Integer.toString(generation));
     }
   }
 

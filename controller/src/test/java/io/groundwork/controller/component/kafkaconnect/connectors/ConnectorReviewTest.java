@@ -7,12 +7,14 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectAnswer.SettingError;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.nio.file.Path;
@@ -124,6 +126,24 @@ class ConnectorReviewTest {
         .singleElement()
         .asString()
         .contains("WARNING", "may fail when its worker restarts");
+  }
+
+  @Test
+  void aSinkMayReadWhatASourceHasYetToCreate(@TempDir Path folder) {
+    cluster.encrypt(folder);
+    cluster.hosts.set(SHOP + "/topics", "{shop.*: [create, write]}");
+    cluster.hosts.set(SHOP + "-copy", "{class: a.Sink, topics: {shop.rows: [read], shpo: [read]}}");
+    KafkaAccounts accounts = cluster.hosts.resource(KafkaAccounts.class, "kafka", "node1");
+    Drift.Collector drift = new Drift.Collector();
+    accounts.rights().forEach(right -> drift.compare(right, "", "granted"));
+
+    PlanContextBuilder.component("kafka")
+        .liveChecks(cluster.hosts.planContext())
+        .checkChanges(Map.of(accounts, drift.drift()), cluster, findings);
+
+    assertThat(findings.all())
+        .extracting(Finding::seen)
+        .containsExactly("rights that match no topic: connect-shop-copy may READ topic shpo");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
@@ -31,7 +32,7 @@ class ConnectorSecretsTest {
   }
 
   private String generation() {
-    return cluster.shop().settings().get(PlannedConnector.GENERATION);
+    return cluster.shop().settings().get(KafkaConnector.GENERATION);
   }
 
   @Test
