@@ -37,6 +37,7 @@ public final class CertificatesInUse {
     List<String> forClients = new ArrayList<>(List.of(KafkaListeners.SCRAM));
     broker.networks().stream()
         .filter(NetworkListener::isEncrypted)
+        .filter(network -> !hasOwn(broker, network, "ssl.keystore."))
         // These trust another authority, and follow below.
         .filter(network -> network.login() != ClientLogin.COMPANY_CERTIFICATE)
         .forEach(network -> forClients.add(network.name()));
@@ -94,7 +95,22 @@ public final class CertificatesInUse {
     }
     for (NetworkListener network : broker.networks()) {
       boolean trustsCompany = network.login() == ClientLogin.COMPANY_CERTIFICATE;
-      if (given.isPresent() && (trustsCompany || trustsUsers(broker, network))) {
+      if (given.isPresent() && usesSasl(broker, network)) {
+        // The reload above includes it, but listeners take over the new file one after the other.
+        certificates.add(
+            new KafkaCertificate(
+                Broker.UNIT,
+                network.address(),
+                network.port(),
+                given.get().fingerprint(host),
+                "",
+                servers,
+                false,
+                broker.id(),
+                lowerCase(List.of(network.name())),
+                GivenCertificates.PATH,
+                identity.acceptedPath(planContext)));
+      } else if (given.isPresent() && (trustsCompany || trustsUsers(broker, network))) {
         certificates.add(
             new KafkaCertificate(
                 Broker.UNIT,
@@ -119,9 +135,19 @@ public final class CertificatesInUse {
 
   /** Checks whether clients log in to a listener with certificates that Groundwork has issued. */
   private static boolean trustsUsers(Broker broker, NetworkListener network) {
-    String own = ListenerLines.prefix(network.name()) + "ssl.truststore.";
     return network.login() == ClientLogin.CERTIFICATE
-        && broker.settings().properties().keySet().stream().noneMatch(key -> key.startsWith(own));
+        && !hasOwn(broker, network, "ssl.truststore.");
+  }
+
+  /** Checks whether a listener is encrypted as Groundwork does it, and asks for no certificate. */
+  private static boolean usesSasl(Broker broker, NetworkListener network) {
+    return network.login().protocol.equals("SASL_SSL") && !hasOwn(broker, network, "ssl.");
+  }
+
+  /** Checks whether the inventory sets a property of a listener that begins like this. */
+  private static boolean hasOwn(Broker broker, NetworkListener network, String beginning) {
+    String own = ListenerLines.prefix(network.name()) + beginning;
+    return broker.settings().properties().keySet().stream().anyMatch(key -> key.startsWith(own));
   }
 
   /** Returns the certificate of a controller. */

@@ -117,6 +117,21 @@ class ListenerCertificatesTest {
   }
 
   @Test
+  void everyListenerMustShowARenewedCertificateUnlessItHasAKeystoreOfItsOwn() {
+    cluster.set(LISTENERS + "/partner", "{port: 9098}");
+    cluster.set(
+        "/components/kafka/properties",
+        "{listener.name.partner.ssl.keystore.location: /etc/partner.pem}");
+    assertThat(cluster.resources("kafka", "node1"))
+        .filteredOn(
+            each ->
+                each instanceof KafkaCertificate shown
+                    && shown.key().equals(GivenCertificates.PATH))
+        .map(each -> ((KafkaCertificate) each).port() + " " + ((KafkaCertificate) each).listeners())
+        .containsExactly("9094 [scram, office]", "9097 [office]");
+  }
+
+  @Test
   void withoutTheSettingTheListenersReturnToGroundworksCertificate() {
     cluster.remove("/components/security/certificates");
     cluster
