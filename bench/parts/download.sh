@@ -53,7 +53,8 @@ lab_with_mirror() {
     -addext subjectAltName=DNS:mirror.test -keyout "$pem" -out "$lab_directory/mirror.crt" 2>"$log"
   cat "$lab_directory/mirror.crt" >>"$pem"
   for name in node1 node2 node3; do
-    lab enter "$name" sh -c 'cat >/usr/local/share/ca-certificates/mirror.crt && update-ca-certificates' <"$lab_directory/mirror.crt"
+    lab enter "$name" sh -c 'cat >/usr/local/share/ca-certificates/mirror.crt' <"$lab_directory/mirror.crt"
+    timed lab enter "$name" update-ca-certificates
   done
   tar -ch --transform 's|.*/||' -P "$here/mirror" "$pem" "$jdk_archive" "$kafka_archive" | lab enter node4 tar -x -C /srv
   lab enter node4 systemd-run --quiet python3 /srv/mirror /srv /srv/mirror.pem "$login"

@@ -45,8 +45,7 @@ public record DownloadCheck(String host, ArchiveUrl source, @Nullable HttpProxy 
 
   /** Reports that the host cannot download the archive, but does not need it now. */
   public void warning(Findings findings, String why) {
-    check(findings)
-        .warning("cannot download " + source + ", which it does not need now", why, NEXT);
+    check(findings).warning("cannot download " + source + " (not needed now)", why, NEXT);
   }
 
   private HostCheck check(Findings findings) {
