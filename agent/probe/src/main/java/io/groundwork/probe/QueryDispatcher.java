@@ -6,6 +6,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationQuery;
+import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.ReplicaQuery;
@@ -32,6 +33,8 @@ import io.groundwork.probe.connect.WorkerGroupReader;
 import io.groundwork.probe.login.KdcTime;
 import io.groundwork.probe.login.TicketLogins;
 import io.groundwork.probe.login.TokenLogins;
+import io.groundwork.probe.mirror.MirrorQueries;
+import io.groundwork.probe.mirror.WriteBlocks;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
 import io.groundwork.probe.moves.PreferredLeaders;
@@ -92,6 +95,7 @@ public final class QueryDispatcher {
     addTopics();
     addSettings();
     addLogins();
+    addMirrors();
     addConnect();
   }
 
@@ -199,6 +203,31 @@ public final class QueryDispatcher {
     on(
         KafkaQuery.Groups.class,
         (q, time) -> new ConsumerLagReader(admin(q.brokers()), time).read(q.names()));
+  }
+
+  private void addMirrors() {
+    on(MirrorQuery.ReadSource.class, (q, time) -> new MirrorQueries(time).source(q));
+    on(MirrorQuery.ReadTarget.class, (q, time) -> new MirrorQueries(time).target(q));
+    on(MirrorQuery.StoreRecord.class, (q, time) -> new MirrorQueries(time).store(q));
+    on(MirrorQuery.Compare.class, (q, time) -> new MirrorQueries(time).compare(q));
+    on(MirrorQuery.ReadBacklog.class, (q, time) -> new MirrorQueries(time).backlog(q));
+    on(MirrorQuery.ReadRights.class, (q, time) -> new MirrorQueries(time).rights(q));
+    on(MirrorQuery.WatchClients.class, (q, time) -> new MirrorQueries(time).clients(q));
+    on(MirrorQuery.Translate.class, (q, time) -> new MirrorQueries(time).translate(q));
+    on(MirrorQuery.ReadCheckpoints.class, (q, time) -> new MirrorQueries(time).checkpoints(q));
+    on(MirrorQuery.ReadCopies.class, (q, time) -> new MirrorQueries(time).copies(q));
+    on(MirrorQuery.SetPositions.class, (q, time) -> new MirrorQueries(time).setPositions(q));
+    on(MirrorQuery.CheckPositions.class, (q, time) -> new MirrorQueries(time).checkPositions(q));
+    on(MirrorQuery.ReadBlocks.class, (q, time) -> new WriteBlocks(admin(q.brokers()), time).read());
+    on(
+        MirrorQuery.SetBlock.class,
+        (q, time) -> new WriteBlocks(admin(q.brokers()), time).set(q.name(), q.selection()));
+    on(
+        MirrorQuery.LiftBlock.class,
+        (q, time) -> new WriteBlocks(admin(q.brokers()), time).lift(q.name()));
+    on(
+        ConnectQuery.DeleteOffsets.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).deleteOffsets(q.name()));
   }
 
   private void addSettings() {

@@ -24,6 +24,7 @@ public sealed interface Answer
         Answer.Quotas,
         MigrationAnswer,
         ConsumerGroups,
+        MirrorAnswer,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

@@ -100,6 +100,10 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
   /** Restarts a connector, and those of its tasks that have failed. */
   record Restart(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
 
+  /** Deletes the stored positions of a connector, which must be stopped. */
+  record DeleteOffsets(RestEndpoint worker, String name, int timeoutMillis)
+      implements ConnectQuery {}
+
   /** Deletes a connector, but not its offsets. Nothing changes if there is no such connector. */
   record Delete(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
 }

@@ -17,6 +17,9 @@ public record ConnectorState(
   public static final String NAME = "name";
   public static final String CLASS = "connector.class";
 
+  /** Marks a connector that must never run again, whatever the inventory says. */
+  public static final String RETIRED = "groundwork.retired";
+
   /** What a connector is told to do. */
   public enum Target {
     RUNNING,
@@ -60,6 +63,11 @@ public record ConnectorState(
     private String circumstances() {
       return (worker == null ? "" : " on " + worker) + (cause == null ? "" : " with " + cause);
     }
+  }
+
+  /** Returns whether it has the mark {@link #RETIRED}. */
+  public boolean isRetired() {
+    return settings.containsKey(RETIRED);
   }
 
   /** Returns the class as its settings name it, which may be an alias. */

@@ -16,6 +16,7 @@ public sealed interface NodeQuery
         LoginQuery,
         RebootQuery,
         MigrationQuery,
+        MirrorQuery,
         QuotaQuery,
         TopicQuery,
         SourceQuery,

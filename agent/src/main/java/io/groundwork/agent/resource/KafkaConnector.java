@@ -83,6 +83,9 @@ public record KafkaConnector(
     if (present == null) {
       return missing();
     }
+    if (present.isRetired()) {
+      return Drift.NONE;
+    }
     Drift.Collector drift = new Drift.Collector();
     if (needsState(present)) {
       drift.add(new Difference(STATE, present.connector().state().word(), state.state().word()));
@@ -157,6 +160,9 @@ public record KafkaConnector(
     Seen seen = read(node);
     RestEndpoint port = seen.port();
     ConnectorState present = seen.connector();
+    if (present != null && present.isRetired()) {
+      return;
+    }
     boolean changesSettings = present == null || !present.settings().equals(settings);
     List<ConnectQuery> changes = new ArrayList<>();
     if (changesSettings) {

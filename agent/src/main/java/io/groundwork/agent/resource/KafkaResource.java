@@ -9,6 +9,8 @@ public sealed interface KafkaResource extends Resource
         KafkaCertificate,
         KafkaClusterSettings,
         KafkaConnector,
+        KafkaLiftedBlocks,
+        KafkaMirror,
         KafkaQuotas,
         KafkaTopics {
   /** The text that a plan shows for a value that the brokers did not report. */

@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.resource.drift.Difference;
@@ -129,6 +130,9 @@ public class GoldenCasesTest {
       String[] parts = text.split("\\|", -1);
       return new ReleaseObjects.Initialization(
           parts[0], List.of(parts[1].split(",", -1)), parts[2]);
+    }
+    if (type == MirrorRoute.class) {
+      return FakeMirrors.route("prod", "a1:9092", "", List.of(text));
     }
     if (type == long.class) {
       return Long.parseLong(text);

@@ -177,6 +177,9 @@ class ResourceRulesTest {
             Map.of("name", "shop"),
             ConnectorState.Target.RUNNING,
             true),
+        new KafkaMirror(
+            "kafka.service", FakeMirrors.route("prod", "a1:9092", "", List.of("orders"))),
+        new KafkaLiftedBlocks("kafka.service", "10.77.0.11:9092", List.of("standby.prod.1")),
         new KafkaQuotas(
             "kafka.service",
             "10.77.0.11:9092",

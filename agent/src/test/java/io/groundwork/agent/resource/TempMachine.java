@@ -13,6 +13,7 @@ import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.TopicQuery;
@@ -96,6 +97,7 @@ public final class TempMachine implements CommandRunner {
   }
 
   final FakeConnect connect = new FakeConnect();
+  final FakeMirrors mirrors = new FakeMirrors();
   final Map<String, String> clusterSettings = new TreeMap<>();
 
   /** How many of the next reads of the cluster's settings time out. */
@@ -132,6 +134,9 @@ public final class TempMachine implements CommandRunner {
   private Answer change(NodeQuery query) {
     if (query instanceof FormerProcesses.Query) {
       return former.processes();
+    }
+    if (query instanceof MirrorQuery mirrorQuery) {
+      return mirrors.answer(mirrorQuery);
     }
     if (query instanceof ConnectQuery connectQuery) {
       return connect.answer(connectQuery);

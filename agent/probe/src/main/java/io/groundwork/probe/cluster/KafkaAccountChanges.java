@@ -7,6 +7,7 @@ import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.mirror.WriteBlocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,12 +104,13 @@ public final class KafkaAccountChanges {
     }
   }
 
-  /** Returns all rights of the cluster by their text. */
+  /** Returns all rights of the cluster by their text, except the blocks of fail-overs. */
   private Map<String, AclBinding> bindings() throws UnansweredException, InterruptedException {
     Map<String, AclBinding> bindings = new TreeMap<>();
     for (AclBinding binding :
-        AdminFutures.get(
-            admin.describeAcls(AclBindingFilter.ANY).values(), "listing rights", deadline)) {
+        WriteBlocks.without(
+            AdminFutures.get(
+                admin.describeAcls(AclBindingFilter.ANY).values(), "listing rights", deadline))) {
       bindings.put(describe(binding), binding);
     }
     return bindings;

@@ -66,6 +66,10 @@ public final class ConnectorChanges {
         : done(response, name + " is deleted");
   }
 
+  public Answer deleteOffsets(String name) throws UnansweredException, InterruptedException {
+    return done(send("DELETE", name, "/offsets", null), name + " has no positions");
+  }
+
   /** Only the leader says whether a connector that is to be deleted exists. */
   public Answer reachLeader() throws UnansweredException, InterruptedException {
     Answer unused = delete("groundwork-probe-" + UUID.randomUUID());

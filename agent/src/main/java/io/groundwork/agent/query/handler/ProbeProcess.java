@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +27,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProbeProcess implements AutoCloseable {
   private final Path directory;
+  private final List<String> options;
+  private final List<String> libraries;
   private @Nullable ProbeConnection connection;
   private boolean closed;
 
   ProbeProcess(Path directory) {
+    this(directory, List.of(), List.of());
+  }
+
+  /**
+   * @param options further ones for Java
+   * @param libraries paths of further jars
+   */
+  ProbeProcess(Path directory, List<String> options, List<String> libraries) {
     this.directory = directory;
+    this.options = options;
+    this.libraries = libraries;
   }
 
   Answer ask(NodeQuery query) {
@@ -55,7 +68,7 @@ final class ProbeProcess implements AutoCloseable {
     }
     ProbeConnection open = connection;
     if (open == null || !open.alive()) {
-      open = new ProbeConnection(ProbeCommand.start(directory));
+      open = new ProbeConnection(ProbeCommand.start(directory, options, libraries));
       connection = open;
     }
     return open;
@@ -77,17 +90,19 @@ final class ProbeProcess implements AutoCloseable {
     private static final String JAR = "groundwork-probe.jar";
     private static final String ARCHIVE = "probe.jsa";
 
-    static Process start(Path directory) throws IOException {
+    static Process start(Path directory, List<String> options, List<String> libraries)
+        throws IOException {
       if (!Files.isRegularFile(directory.resolve(JAR))) {
         throw new IOException(directory.resolve(JAR) + " does not exist");
       }
-      return new ProcessBuilder(command(directory))
+      return new ProcessBuilder(command(directory, options, libraries))
           .directory(directory.toFile())
           .redirectError(ProcessBuilder.Redirect.INHERIT)
           .start();
     }
 
-    private static List<String> command(Path directory) {
+    private static List<String> command(
+        Path directory, List<String> options, List<String> libraries) {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       // Otherwise the JVM would write warnings to standard output, which is used for frames.
@@ -106,9 +121,12 @@ final class ProbeProcess implements AutoCloseable {
       // Since Java 18, reflection would otherwise create method handles, which does not pay off for
       // few calls.
       command.add("-Djdk.reflect.useNativeAccessorOnly=true");
-      // The path is relative, since the class-data archive is valid only for exactly the same class
-      // path.
-      command.addAll(List.of("-cp", JAR, "io.groundwork.probe.Probe"));
+      command.addAll(options);
+      // The path is relative, since the class-data archive is valid only for a class path that
+      // begins the same.
+      String classPath =
+          JAR + libraries.stream().map(jar -> ":" + jar).collect(Collectors.joining());
+      command.addAll(List.of("-cp", classPath, "io.groundwork.probe.Probe"));
       return command;
     }
 

@@ -14,6 +14,7 @@ import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.RebootQuery;
@@ -44,6 +45,7 @@ public final class QueryHandler implements AutoCloseable {
 
   private final ProbeProcess probe;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
+  private final DecompressingProbes decompressing;
   private final NfsMounts mounts = new NfsMounts(Path.of("/run"), new SystemCommands());
 
   /**
@@ -51,6 +53,7 @@ public final class QueryHandler implements AutoCloseable {
    */
   public QueryHandler(Path probe, HostDownloader downloader) {
     this.probe = new ProbeProcess(probe);
+    this.decompressing = new DecompressingProbes(probe);
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.TlsClient.class, q -> TlsHandshake.answer(q));
@@ -104,7 +107,9 @@ public final class QueryHandler implements AutoCloseable {
         return each.getValue().apply(query);
       }
     }
-    return probe.ask(query);
+    return query instanceof MirrorQuery.Decompressing reading
+        ? decompressing.ask(query, reading.libraries())
+        : probe.ask(query);
   }
 
   private static Confirmation confirmation() {
@@ -140,6 +145,7 @@ public final class QueryHandler implements AutoCloseable {
   @Override
   public void close() {
     probe.close();
+    decompressing.close();
   }
 
   /** Answers queries that need only a socket. */

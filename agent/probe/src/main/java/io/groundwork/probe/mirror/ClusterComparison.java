@@ -1,0 +1,216 @@
+package io.groundwork.probe.mirror;
+
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorAnswer.Flaw;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.mirror.ClusterClient.Bounds;
+import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what keeps the target of a mirror from taking the place of the source. */
+final class ClusterComparison {
+  private static final Bounds NO_MESSAGES = new Bounds(0, 0);
+  private static final int WORKER_MILLIS = 5000;
+
+  private final MirrorQuery.Compare query;
+  private final MirrorSelection selection;
+  private final ClusterClient source;
+  private final ClusterClient target;
+  private final MirrorProgress progress = new MirrorProgress();
+  private final Map<Flaw, List<String>> flaws = new TreeMap<>();
+  private Map<TopicPartition, OffsetPairs> pairs = Map.of();
+  private Map<TopicPartition, Bounds> sourceBounds = Map.of();
+  private Map<TopicPartition, Bounds> targetBounds = Map.of();
+
+  ClusterComparison(MirrorQuery.Compare query, ClusterClient source, ClusterClient target) {
+    this.query = query;
+    this.selection = query.route().selection();
+    this.source = source;
+    this.target = target;
+  }
+
+  MirrorAnswer.Readiness compare() throws UnansweredException, InterruptedException {
+    // The positions come first, so that they never lie beyond the ends that are read next.
+    readProgress();
+    SortedMap<String, TopicDescription> topics = source.topics(selection::hasTopic);
+    SortedMap<String, TopicDescription> copies = target.topics(selection::writes);
+    sourceBounds = source.bounds(topics.values());
+    targetBounds = target.bounds(copies.values());
+    MirrorAnswer.Backlog backlog = progress.backlog(source, sourceBounds);
+    Map<String, TopicRetention> kept = source.retentions(topics.keySet());
+    Map<String, TopicRetention> keptHere = target.retentions(copies.keySet());
+    for (TopicDescription topic : topics.values()) {
+      String copy = selection.prefix() + topic.name();
+      TopicRetention retention = Objects.requireNonNull(kept.get(topic.name()));
+      compareSettings(topic, retention, copies.get(copy), keptHere.get(copy));
+      compareMessages(topic, retention.isCompacted());
+    }
+    selection.topics().literals().stream()
+        .filter(name -> !topics.containsKey(name))
+        .forEach(name -> add(Flaw.TOPIC_UNKNOWN, name));
+    int groups = compareGroups();
+    Map<Flaw, NameSample> samples = new TreeMap<>();
+    flaws.forEach((flaw, names) -> samples.put(flaw, NameSample.of(names)));
+    return new MirrorAnswer.Readiness(topics.size(), groups, backlog, samples);
+  }
+
+  private void readProgress() throws UnansweredException, InterruptedException {
+    pairs = new MirrorMakerTopics(target, selection).pairs();
+    progress.addPairs(pairs);
+    try {
+      progress.addStored(query.site().worker(), selection, new QueryDeadline(WORKER_MILLIS));
+    } catch (UnansweredException e) {
+      // The gates of the workers report that. The pairs can only make the backlog look larger.
+    }
+  }
+
+  private void compareSettings(
+      TopicDescription topic,
+      TopicRetention retention,
+      @Nullable TopicDescription copy,
+      @Nullable TopicRetention keptHere) {
+    if (copy == null || keptHere == null) {
+      add(Flaw.TOPIC_MISSING, topic.name());
+      return;
+    }
+    int wanted = topic.partitions().size();
+    int present = copy.partitions().size();
+    if (present != wanted) {
+      add(
+          present < wanted ? Flaw.TOPIC_MISSING : Flaw.MORE_PARTITIONS,
+          topic.name() + " (" + present + " partitions instead of " + wanted + ")");
+    }
+    String shortfall = keptHere.shortfall(retention);
+    if (shortfall != null) {
+      add(Flaw.SHORTER_RETENTION, copy.name() + " (" + shortfall + ")");
+    }
+  }
+
+  private void compareMessages(TopicDescription topic, boolean isCompacted)
+      throws UnansweredException {
+    List<TopicPartition> partitions = ClusterClient.partitions(List.of(topic));
+    if (isRecreated(topic, partitions)) {
+      add(Flaw.TOPIC_RECREATED, topic.name());
+      return;
+    }
+    long lost = 0;
+    for (TopicPartition partition : partitions) {
+      Bounds here = boundsHere(partition);
+      lost +=
+          pairs(partition)
+              .lost(
+                  progress.copied(partition), bounds(partition).start(), here.start(), isCompacted);
+      if (wasDeletedHere(pairs(partition).all(), here)) {
+        add(Flaw.COPY_DELETED, selection.prefix() + topic.name());
+      }
+    }
+    if (lost > 0) {
+      add(Flaw.MESSAGES_LOST, topic.name() + " (up to " + lost + ")");
+    }
+  }
+
+  private static boolean wasDeletedHere(List<OffsetPair> pairs, Bounds here) {
+    for (int i = 0; i < pairs.size(); i++) {
+      if (pairs.get(i).target() >= here.end()
+          || (i > 0 && pairs.get(i).target() < pairs.get(i - 1).target())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A topic that appeared after the install has no recorded id; its oldest known copy tells. */
+  private boolean isRecreated(TopicDescription topic, List<TopicPartition> partitions)
+      throws UnansweredException {
+    String recorded = query.topicIds().get(topic.name());
+    if (recorded != null && !topic.topicId().equals(Uuid.ZERO_UUID)) {
+      return !recorded.equals(topic.topicId().toString());
+    }
+    if (partitions.stream().anyMatch(each -> progress.copied(each) >= bounds(each).end())) {
+      return true;
+    }
+    for (TopicPartition partition : partitions) {
+      for (OffsetPair pair : pairs(partition).all()) {
+        if (pair.source() >= bounds(partition).start()
+            && pair.target() >= boundsHere(partition).start()) {
+          return pair.source() >= bounds(partition).end() || differs(partition, pair);
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Compaction may have removed either message, which proves nothing. */
+  private boolean differs(TopicPartition partition, OffsetPair pair) throws UnansweredException {
+    if (pair.target() >= boundsHere(partition).end()
+        || wasDeletedHere(pairs(partition).all(), boundsHere(partition))) {
+      return false;
+    }
+    List<LoggedMessage> original =
+        source.log(partition, false).read(pair.source(), pair.source() + 1);
+    List<LoggedMessage> copy =
+        target.log(here(partition), true).read(pair.target(), pair.target() + 1);
+    return !original.isEmpty() && !copy.isEmpty() && !original.get(0).isSameAs(copy.get(0));
+  }
+
+  /** A group needs no position in a topic without copies: MirrorMaker has nothing to translate. */
+  private int compareGroups() throws UnansweredException, InterruptedException {
+    GroupOffsets groups = new GroupOffsets(source);
+    var committed = groups.committed(groups.selected(selection), selection::hasTopic);
+    var arrived =
+        new GroupOffsets(target).committed(List.copyOf(committed.keySet()), selection::writes);
+    committed.forEach(
+        (group, offsets) -> {
+          Set<String> topics = new HashSet<>();
+          offsets.keySet().stream()
+              .filter(each -> !bounds(each).isEmpty() || !boundsHere(each).isEmpty())
+              .forEach(each -> topics.add(here(each).topic()));
+          arrived
+              .getOrDefault(group, Map.of())
+              .keySet()
+              .forEach(each -> topics.remove(each.topic()));
+          if (!topics.isEmpty()) {
+            add(Flaw.GROUP_MISSING, group);
+          }
+        });
+    selection.groups().literals().stream()
+        .filter(name -> !committed.containsKey(name))
+        .forEach(name -> add(Flaw.GROUP_UNKNOWN, name));
+    return committed.size();
+  }
+
+  private TopicPartition here(TopicPartition partition) {
+    return new TopicPartition(selection.prefix() + partition.topic(), partition.partition());
+  }
+
+  private Bounds bounds(TopicPartition partition) {
+    return sourceBounds.getOrDefault(partition, NO_MESSAGES);
+  }
+
+  private Bounds boundsHere(TopicPartition partition) {
+    return targetBounds.getOrDefault(here(partition), NO_MESSAGES);
+  }
+
+  private OffsetPairs pairs(TopicPartition partition) {
+    return pairs.getOrDefault(partition, OffsetPairs.NONE);
+  }
+
+  private void add(Flaw flaw, String name) {
+    flaws.computeIfAbsent(flaw, each -> new ArrayList<>()).add(name);
+  }
+}

@@ -1,0 +1,83 @@
+package io.groundwork.probe.mirror;
+
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.RestEndpoint;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.connect.ConnectReader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/** How far a mirror has read its source. */
+final class MirrorProgress {
+  private final Map<TopicPartition, Long> copied = new HashMap<>();
+
+  /** Adds the positions that the workers have stored. */
+  MirrorProgress addStored(RestEndpoint worker, MirrorSelection selection, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    for (ConnectAnswer.Position each :
+        new ConnectReader(worker, deadline).offsets(selection.messagesConnector()).all()) {
+      String topic = each.partition().get("topic");
+      String number = each.partition().get("partition");
+      String offset = each.offset().get("offset");
+      if (topic != null && number != null && offset != null) {
+        copied.merge(
+            new TopicPartition(topic, Integer.parseInt(number)), Long.parseLong(offset), Long::max);
+      }
+    }
+    return this;
+  }
+
+  /** Adds the last pairs, which are often newer, and can be read while no worker runs. */
+  void addPairs(Map<TopicPartition, OffsetPairs> pairs) {
+    pairs.forEach(
+        (partition, own) ->
+            copied.merge(partition, own.all().get(own.all().size() - 1).source(), Long::max));
+  }
+
+  /** Returns the offset of the last copied message; -1 if there is none. */
+  long copied(TopicPartition partition) {
+    return copied.getOrDefault(partition, -1L);
+  }
+
+  /**
+   * Reads the first message after each position, because markers and aborted ones are never copied.
+   */
+  MirrorAnswer.Backlog backlog(
+      ClusterClient source, Map<TopicPartition, ClusterClient.Bounds> bounds)
+      throws UnansweredException {
+    long now = System.currentTimeMillis();
+    Map<TopicPartition, ClusterClient.Bounds> rest = new HashMap<>(bounds);
+    rest.replaceAll(
+        (partition, all) ->
+            new ClusterClient.Bounds(Math.max(all.start(), copied(partition) + 1), all.end()));
+    Set<String> topics = new HashSet<>();
+    List<Long> messages = new ArrayList<>();
+    List<Long> ages = new ArrayList<>(List.of(0L));
+    source.read(
+        rest,
+        first -> {
+          topics.add(first.topic());
+          messages.add(
+              Objects.requireNonNull(rest.get(new TopicPartition(first.topic(), first.partition())))
+                      .end()
+                  - first.offset());
+          ages.add(first.timestamp() < 0 ? 0L : now - first.timestamp());
+          return false;
+        });
+    return new MirrorAnswer.Backlog(
+        messages.stream().mapToLong(Long::longValue).sum(),
+        Collections.max(ages),
+        NameSample.of(topics));
+  }
+}

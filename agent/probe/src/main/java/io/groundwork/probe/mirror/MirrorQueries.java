@@ -1,0 +1,256 @@
+package io.groundwork.probe.mirror;
+
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorRoute;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaRight;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.probe.client.AdminPages;
+import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Answers the queries that log in to the clusters of a mirror. Each has clients of its own. */
+public record MirrorQueries(QueryDeadline deadline) {
+  private static final int MOST_RIGHTS = 1000;
+
+  /** Works with one cluster. */
+  private interface Work {
+    Answer in(ClusterClient cluster) throws UnansweredException, InterruptedException;
+  }
+
+  private Answer in(ClusterLogin login, Work work)
+      throws UnansweredException, InterruptedException {
+    try (ClusterClient cluster = new ClusterClient(login, deadline)) {
+      return work.in(cluster);
+    } catch (KafkaException e) {
+      throw new UnansweredException(
+          "no client for " + login.servers() + ": " + ClientErrors.describe(e), true);
+    }
+  }
+
+  /** Only a time limit, or names that no longer resolve, count as silence. */
+  public Answer source(MirrorQuery.ReadSource query)
+      throws UnansweredException, InterruptedException {
+    if (!resolves(query.source().servers())) {
+      return new MirrorAnswer.Silence(
+          "no name of " + query.source().servers() + " can be resolved");
+    }
+    return in(
+        query.source(),
+        source -> {
+          KafkaFuture<String> id = source.admin().describeCluster().clusterId();
+          try {
+            id.get(deadline.withCleanupTime().remainingMillis(), TimeUnit.MILLISECONDS);
+          } catch (TimeoutException e) {
+            return new MirrorAnswer.Silence("no broker answers at " + query.source().servers());
+          } catch (ExecutionException e) {
+            throw new UnansweredException(
+                query.source().servers() + " refuses the login: " + ClientErrors.describe(e), true);
+          }
+          Map<String, String> ids = new TreeMap<>();
+          source.topics(query.selection()::hasTopic).values().stream()
+              .filter(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))
+              .limit(MirrorRecord.MOST_TOPIC_IDS)
+              .forEach(topic -> ids.put(topic.name(), topic.topicId().toString()));
+          return new MirrorAnswer.Source(source.clusterId(), ids, ownMirrors(source));
+        });
+  }
+
+  private static boolean resolves(String servers) {
+    return Stream.of(servers.split(",", -1))
+        .map(server -> server.substring(0, server.lastIndexOf(':')))
+        .anyMatch(host -> !new InetSocketAddress(host, 1).isUnresolved());
+  }
+
+  private static List<MirrorRecord> ownMirrors(ClusterClient source)
+      throws UnansweredException, InterruptedException {
+    try {
+      return new MirrorRecords(source)
+          .read().values().stream().map(MirrorRecord::withoutTopicIds).toList();
+    } catch (UnansweredException e) {
+      if (e.isPermanent()) {
+        // The mirror's user needs no right to them. The topics with messages still reveal a loop.
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  public Answer target(MirrorQuery.ReadTarget query)
+      throws UnansweredException, InterruptedException {
+    MirrorSelection selection = query.selection();
+    return in(
+        query.target(),
+        target -> {
+          SortedMap<String, MirrorRecord> records = new MirrorRecords(target).read();
+          records.replaceAll(
+              (name, each) -> name.equals(selection.name()) ? each : each.withoutTopicIds());
+          MirrorRecord own = records.get(selection.name());
+          var added =
+              target.topics(
+                  topic ->
+                      selection.writes(topic) && (own == null || !own.selection().writes(topic)));
+          Set<String> foreign = new HashSet<>();
+          target.bounds(added.values()).entrySet().stream()
+              .filter(each -> !each.getValue().isEmpty())
+              .forEach(each -> foreign.add(each.getKey().topic()));
+          return new MirrorAnswer.Target(target.clusterId(), records, NameSample.of(foreign));
+        });
+  }
+
+  public Answer store(MirrorQuery.StoreRecord query)
+      throws UnansweredException, InterruptedException {
+    return in(
+        query.target(), target -> new MirrorRecords(target).store(query.name(), query.stored()));
+  }
+
+  public Answer compare(MirrorQuery.Compare query)
+      throws UnansweredException, InterruptedException {
+    return in(
+        query.route().source(),
+        source ->
+            in(
+                query.route().target(),
+                target -> new ClusterComparison(query, source, target).compare()));
+  }
+
+  public Answer backlog(MirrorQuery.ReadBacklog query)
+      throws UnansweredException, InterruptedException {
+    MirrorSelection selection = query.route().selection();
+    MirrorProgress progress =
+        new MirrorProgress().addStored(query.site().worker(), selection, deadline);
+    return in(
+        query.route().source(),
+        source ->
+            progress.backlog(source, source.bounds(source.topics(selection::hasTopic).values())));
+  }
+
+  public Answer rights(MirrorQuery.ReadRights query)
+      throws UnansweredException, InterruptedException {
+    return in(
+        query.source(),
+        source -> {
+          var entries = source.admin().describeAcls(AclBindingFilter.ANY).values();
+          if (!source.succeeds(entries, "listing rights", SecurityDisabledException.class)) {
+            return new MirrorAnswer.Rights(List.of());
+          }
+          return new MirrorAnswer.Rights(
+              source.get(entries, "listing rights").stream()
+                  .filter(
+                      each ->
+                          each.entry().permissionType() == AclPermissionType.ALLOW
+                              && concerns(query.selection(), each.pattern()))
+                  .map(
+                      each ->
+                          new KafkaRight(
+                              each.entry().principal().replaceFirst("^User:", ""),
+                              each.entry().operation().name(),
+                              each.pattern().resourceType().name(),
+                              WriteBlocks.text(each.pattern())))
+                  .limit(MOST_RIGHTS)
+                  .toList());
+        });
+  }
+
+  private static boolean concerns(MirrorSelection selection, ResourcePattern pattern) {
+    NamePatterns names = new NamePatterns(List.of(WriteBlocks.text(pattern)));
+    return (pattern.resourceType() == ResourceType.TOPIC && selection.topics().overlaps(names))
+        || (pattern.resourceType() == ResourceType.GROUP && selection.groups().overlaps(names));
+  }
+
+  public Answer clients(MirrorQuery.WatchClients query)
+      throws UnansweredException, InterruptedException {
+    MirrorRoute route = query.route();
+    return in(
+        route.source(),
+        source ->
+            in(
+                route.target(),
+                target ->
+                    new ClientWatch(route.selection(), source, target).watch(query.apartMillis())));
+  }
+
+  public Answer translate(MirrorQuery.Translate query)
+      throws UnansweredException, InterruptedException {
+    MirrorRoute route = query.route();
+    MirrorProgress progress =
+        new MirrorProgress()
+            .addStored(query.site().worker(), route.selection(), new QueryDeadline(60_000));
+    return in(
+        route.source(),
+        source ->
+            in(
+                route.target(),
+                target ->
+                    new GroupTranslation(route.selection(), target)
+                        .byComparing(source, progress, query)));
+  }
+
+  public Answer checkpoints(MirrorQuery.ReadCheckpoints query)
+      throws UnansweredException, InterruptedException {
+    return in(
+        query.route().target(),
+        target ->
+            new GroupTranslation(query.route().selection(), target).byCheckpoints(query.from()));
+  }
+
+  public Answer copies(MirrorQuery.ReadCopies query)
+      throws UnansweredException, InterruptedException {
+    MirrorSelection selection = query.selection();
+    return in(
+        query.target(),
+        target -> {
+          AtomicLong latest = new AtomicLong(-1);
+          boolean unused =
+              new AdminPages(target.admin(), deadline)
+                  .offsets(
+                      ClusterClient.partitions(target.topics(selection::writes).values()),
+                      partition -> OffsetSpec.maxTimestamp(),
+                      List.of(),
+                      (partition, found) -> latest.accumulateAndGet(found.timestamp(), Long::max));
+          long newest = latest.get();
+          GroupOffsets groups = new GroupOffsets(target);
+          return new MirrorAnswer.Copies(
+              newest < 0 ? null : newest,
+              NameSample.of(
+                  groups.active(groups.selected(selection), Set.of(), selection::writes)));
+        });
+  }
+
+  public Answer setPositions(MirrorQuery.SetPositions query)
+      throws UnansweredException, InterruptedException {
+    return in(query.target(), target -> new GroupOffsets(target).set(query.positions()));
+  }
+
+  public Answer checkPositions(MirrorQuery.CheckPositions query)
+      throws UnansweredException, InterruptedException {
+    return in(query.target(), target -> new GroupOffsets(target).check(query.positions()));
+  }
+}

@@ -1,0 +1,28 @@
+package io.groundwork.agent.mirror;
+
+/**
+ * Where a group continues in one partition of the target.
+ *
+ * @param metadata what the group has committed with its offset
+ * @param repeats the most messages that it reads a second time
+ */
+public record GroupPosition(
+    String group,
+    String topic,
+    int partition,
+    long offset,
+    String metadata,
+    long repeats,
+    Basis basis) {
+  /** How the offset was found. */
+  public enum Basis {
+    /** Every unread message of the source was found in the target, at or after the offset. */
+    COMPARED,
+    /** It lies at or before the group's last checkpoint. */
+    CHECKPOINT,
+    /** It is the first offset, because no later one can be proved. */
+    BEGINNING,
+    /** The target lacks unread messages, so every offset would skip some. */
+    INCOMPLETE
+  }
+}

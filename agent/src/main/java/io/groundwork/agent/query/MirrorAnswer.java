@@ -1,0 +1,121 @@
+package io.groundwork.agent.query;
+
+import io.groundwork.agent.mirror.GroupPosition;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.WriteBlock;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The answer to a {@link MirrorQuery}. */
+public sealed interface MirrorAnswer extends Answer {
+  /**
+   * Returns an answer as the type that its query promises.
+   *
+   * @throws IOException with the reason if the query has failed
+   */
+  static <A extends Answer> A require(Answer answer, Class<A> type) throws IOException {
+    if (!type.isInstance(answer)) {
+      throw new IOException(whyNot(answer));
+    }
+    return type.cast(answer);
+  }
+
+  /** Returns why an answer is not the one that its query promises. */
+  static String whyNot(Answer answer) {
+    if (answer instanceof Silence silence) {
+      return silence.why();
+    }
+    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
+  }
+
+  /**
+   * A source that has answered.
+   *
+   * @param topicIds of the selected topics, at most {@link MirrorRecord#MOST_TOPIC_IDS}; none
+   *     before Kafka 2.8
+   * @param mirrors those that it receives itself, if the user may read their records
+   */
+  record Source(String clusterId, Map<String, String> topicIds, List<MirrorRecord> mirrors)
+      implements MirrorAnswer {}
+
+  /** No broker of the source has answered, not even with a refusal. */
+  record Silence(String why) implements MirrorAnswer {}
+
+  /**
+   * The receiving cluster.
+   *
+   * @param mirrors by name; only the selected one has its ids of topics
+   * @param foreignTopics selected topics with messages that the mirror has not copied
+   */
+  record Target(String clusterId, Map<String, MirrorRecord> mirrors, NameSample foreignTopics)
+      implements MirrorAnswer {}
+
+  /**
+   * What the mirror has not copied yet.
+   *
+   * @param messages counts offsets, which transactions and compaction make too high
+   * @param millis the age of the oldest of these messages, by its timestamp
+   */
+  record Backlog(long messages, long millis, NameSample topics) implements MirrorAnswer {}
+
+  /**
+   * How usable the receiving cluster is.
+   *
+   * @param topics the number of selected topics in the source
+   * @param groups the number of selected groups that read them
+   */
+  record Readiness(int topics, int groups, Backlog backlog, Map<Flaw, NameSample> flaws)
+      implements MirrorAnswer {}
+
+  /** What can be wrong with a topic or group. */
+  enum Flaw {
+    TOPIC_UNKNOWN,
+    TOPIC_MISSING,
+    TOPIC_RECREATED,
+    COPY_DELETED,
+    MORE_PARTITIONS,
+    SHORTER_RETENTION,
+    MESSAGES_LOST,
+    GROUP_UNKNOWN,
+    GROUP_MISSING
+  }
+
+  /** Rights in the source, at most a thousand. */
+  record Rights(List<KafkaRight> all) implements MirrorAnswer {}
+
+  /**
+   * The clients that keep a fail-over waiting.
+   *
+   * @param writtenTopics have grown, or have an open transaction
+   * @param activeGroups have members in the source, or have committed there meanwhile
+   * @param targetGroups have members in the target
+   * @param fingerprint changes with every offset of the selected topics and groups in the source
+   */
+  record Clients(
+      NameSample writtenTopics,
+      NameSample activeGroups,
+      NameSample targetGroups,
+      String fingerprint)
+      implements MirrorAnswer {}
+
+  /**
+   * The positions in some partitions.
+   *
+   * @param next where the next query continues; null after the last partition
+   */
+  record Positions(List<GroupPosition> all, @Nullable String next) implements MirrorAnswer {}
+
+  /**
+   * What the target has received.
+   *
+   * @param newestMillis the newest timestamp of a copied message; null if there is none
+   * @param activeGroups selected groups that have members in the target
+   */
+  record Copies(@Nullable Long newestMillis, NameSample activeGroups) implements MirrorAnswer {}
+
+  /** The blocks of a cluster. */
+  record Blocks(List<WriteBlock> all) implements MirrorAnswer {}
+}
