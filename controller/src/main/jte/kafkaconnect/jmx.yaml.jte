@@ -9,6 +9,8 @@ includeObjectNames:
   - "kafka.connect:type=source-task-metrics,*"
   - "kafka.connect:type=sink-task-metrics,*"
   - "kafka.connect:type=task-error-metrics,*"
+  - "kafka.connect.mirror:type=MirrorSourceConnector,*"
+  - "kafka.consumer:type=consumer-metrics,*"
 rules:
   - pattern: 'kafka.connect<type=connect-worker-metrics><>(connector|task)-count'
     name: kafka_connect_worker_$1s
@@ -29,3 +31,9 @@ rules:
     name: kafka_connect_skipped_records_total
     type: COUNTER
     labels: {connector: "$1", task: "$2"}
+  - pattern: 'kafka.connect.mirror<type=MirrorSourceConnector, source=([\w-]+), target=_here, topic=([\w.-]+), partition=(\d+)><>replication-latency-ms-max'
+    name: kafka_mirror_latency_milliseconds
+    labels: {mirror: "$1", topic: "$2", partition: "$3"}
+  - pattern: 'kafka.consumer<type=consumer-metrics, client-id="?([\w-]+)->_here\|mirror-[\w-]+-messages-(\d+)\|replication-consumer"?><>response-rate'
+    name: kafka_mirror_source_responses_per_second
+    labels: {mirror: "$1", task: "$2"}

@@ -53,6 +53,15 @@ groups:
         annotations:
           summary: "the request handlers of {{ $labels.host }} are more than 80 % busy"
           action: "Add brokers and run 'groundwork rebalance', or raise num.io.threads"
+      @for(var alert : files.alerts())
+      - alert: ${alert.name()}
+        expr: '${alert.query().replace("$c", c)}'
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "${alert.summary()}"
+          action: "${alert.action()}"
+      @endfor
 @if(files.has("kafka-connect"))
       - alert: ConnectTaskFailed
         expr: 'sum by (cluster, connector) (kafka_connect_tasks{${c},state="failed"} or kafka_connect_connector{${c},state="failed"}) > 0'

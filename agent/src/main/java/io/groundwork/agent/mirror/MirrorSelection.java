@@ -1,5 +1,7 @@
 package io.groundwork.agent.mirror;
 
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +19,7 @@ public record MirrorSelection(
 
   public static final String EXCLUDED_GROUPS = "__.*|console-consumer-.*";
 
+  private static final Pattern CONNECTOR = Pattern.compile("mirror-([\\w-]+)-(?:messages|groups)");
   private static final Pattern OWN_TOPIC = Pattern.compile(EXCLUDED_TOPICS);
   private static final Pattern OWN_GROUP = Pattern.compile(EXCLUDED_GROUPS);
 
@@ -51,6 +54,12 @@ public record MirrorSelection(
   /** Returns the connector that translates the positions of groups. */
   public String groupsConnector() {
     return "mirror-" + name + "-groups";
+  }
+
+  /** Returns the mirror that a connector belongs to, according to its name. */
+  public static Optional<String> ofConnector(String connector) {
+    Matcher name = CONNECTOR.matcher(connector);
+    return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
   }
 
   /** Returns the topic in which MirrorMaker notes pairs of offsets in source and target. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unit the unit of the worker on this node; the cluster may not exist before that runs
  */
 public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResource {
-  private static final int READ_MILLIS = 15_000;
+  private static final int READ_MILLIS = 25_000;
   private static final int CHANGE_MILLIS = 60_000;
 
   @Override
@@ -82,7 +82,7 @@ public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResour
     }
     MirrorAnswer.Source source =
         MirrorAnswer.require(
-            node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), READ_MILLIS)),
+            node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), CHANGE_MILLIS)),
             MirrorAnswer.Source.class);
     List<MirrorConflict> conflicts = MirrorConflict.find(route.selection(), source, target);
     if (!conflicts.isEmpty()) {
@@ -99,6 +99,7 @@ public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResour
             null);
     String unused =
         node.change(new MirrorQuery.StoreRecord(route.target(), route.name(), next, CHANGE_MILLIS));
+    BrokerAgreement.await(this, node);
   }
 
   /** Takes only the ids of newly selected topics: another one may have been created again. */

@@ -18,6 +18,7 @@ import io.groundwork.controller.command.history.HistoryCommand;
 import io.groundwork.controller.command.history.ReportCommand;
 import io.groundwork.controller.command.lab.DemoCommand;
 import io.groundwork.controller.command.lab.LabCommand;
+import io.groundwork.controller.command.mirror.FailoverCommand;
 import io.groundwork.controller.command.reboot.RebootCommand;
 import io.groundwork.controller.command.rebuild.RebuildCommand;
 import io.groundwork.controller.command.remove.RemoveCommand;
@@ -129,6 +130,7 @@ public final class CommandLineFactory {
       case "start" -> new StartCommand();
       case "rebalance" -> new RebalanceCommand();
       case "remove" -> new RemoveCommand();
+      case "failover" -> new FailoverCommand();
       case "validate" -> new ValidateCommand();
       case "manifests" -> new ManifestsCommand();
       case "metrics" -> new MetricsCommand();

@@ -80,6 +80,7 @@ public final class VerifyCommand extends HostCommand {
     if (closed.isEmpty()) {
       closed.addAll(liveVerification.checkWriting(plan.phaseList()));
     }
+    liveChecks.reportReadiness(plan.planContext());
     reports.finish(closed.isEmpty() && !plan.hasDrift());
     context
         .hostOutcomes()

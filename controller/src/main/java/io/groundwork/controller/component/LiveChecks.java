@@ -80,6 +80,12 @@ public interface LiveChecks {
   /** Checks that the work which the services were given has not failed. Plan does not ask. */
   default void checkWork(NodeQueries nodeQueries, Findings findings) {}
 
+  /**
+   * Checks that a cluster could take the place of another. Only status and verify ask, because a
+   * change must not wait for it. Both also show what passes.
+   */
+  default void checkReadiness(NodeQueries nodeQueries, Findings findings) {}
+
   /** Returns further lines for status, about how the running services are used. */
   default List<StatusLine> describeUse(NodeQueries nodeQueries) {
     return List.of();

@@ -47,6 +47,7 @@ class ReviewPairsTest {
           "reboot",
           "rebalance",
           "remove",
+          "failover",
           "rebuild",
           "reset");
   private static final Set<String> CHANGING_NO_CLUSTER =
@@ -220,6 +221,8 @@ class ReviewPairsTest {
             ChangingCommand.REBALANCE,
             ChangingCommand.REMOVE_TOPIC,
             ChangingCommand.REMOVE_CONNECTOR,
+            ChangingCommand.REMOVE_MIRROR,
+            ChangingCommand.FAILOVER,
             ChangingCommand.RESTART_CONNECTOR)
         .contains(command)) {
       assertThat(hosts.errors()).singleElement().asString().contains("no host has the role kafka");

@@ -4,6 +4,7 @@ import static io.groundwork.controller.engine.RunScenario.archive;
 import static io.groundwork.controller.engine.RunScenario.file;
 import static io.groundwork.controller.engine.RunScenario.service;
 
+import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Archive;
@@ -14,6 +15,8 @@ import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.command.connector.RemoveConnectorOperation;
 import io.groundwork.controller.command.connector.RestartConnectorOperation;
+import io.groundwork.controller.command.mirror.FailoverOperation;
+import io.groundwork.controller.command.mirror.RemoveMirrorOperation;
 import io.groundwork.controller.command.reboot.FakeMachine;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootOptions;
@@ -176,6 +179,9 @@ final class ReviewScenario {
       case REMOVE_DEAD_HOST ->
           RemoveOperation.ofDeadHost(
               new RemoveOptions("c", 1, dryRun, null, consent), host -> Optional.empty());
+      case REMOVE_MIRROR -> new RemoveMirrorOperation("prod", dryRun, consent);
+      case FAILOVER ->
+          new FailoverOperation("prod", MirrorRecord.Failover.Kind.PLANNED, dryRun, consent);
       case REMOVE_TOPIC -> new RemoveTopicOperation("orders", dryRun, consent);
       case REMOVE_CONNECTOR -> new RemoveConnectorOperation("shop", dryRun, consent);
       case RESTART_CONNECTOR -> new RestartConnectorOperation("shop", dryRun, consent);

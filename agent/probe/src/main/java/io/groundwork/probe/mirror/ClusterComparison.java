@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds what keeps the target of a mirror from taking the place of the source. */
 final class ClusterComparison {
   private static final Bounds NO_MESSAGES = new Bounds(0, 0);
-  private static final int WORKER_MILLIS = 5000;
+  private static final int WORKER_MILLIS = 10_000;
 
   private final MirrorQuery.Compare query;
   private final MirrorSelection selection;
@@ -124,10 +124,13 @@ final class ClusterComparison {
     }
   }
 
+  /**
+   * A new topic begins at 0. A small step back may be the late pair of a worker that was cut off.
+   */
   private static boolean wasDeletedHere(List<OffsetPair> pairs, Bounds here) {
     for (int i = 0; i < pairs.size(); i++) {
       if (pairs.get(i).target() >= here.end()
-          || (i > 0 && pairs.get(i).target() < pairs.get(i - 1).target())) {
+          || (i > 0 && pairs.get(i).target() < pairs.get(i - 1).target() / 2)) {
         return true;
       }
     }

@@ -15,30 +15,33 @@ import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers the queries that log in to the clusters of a mirror. Each has clients of its own. */
 public record MirrorQueries(QueryDeadline deadline) {
   private static final int MOST_RIGHTS = 1000;
+  private static final int CONNECT_MILLIS = 5000;
 
   /** Works with one cluster. */
   private interface Work {
@@ -55,24 +58,22 @@ public record MirrorQueries(QueryDeadline deadline) {
     }
   }
 
-  /** Only a time limit, or names that no longer resolve, count as silence. */
+  /**
+   * An open port gets much more time than a closed one, so that a busy source never counts as gone.
+   */
   public Answer source(MirrorQuery.ReadSource query)
       throws UnansweredException, InterruptedException {
-    if (!resolves(query.source().servers())) {
-      return new MirrorAnswer.Silence(
-          "no name of " + query.source().servers() + " can be resolved");
+    String servers = query.source().servers();
+    if (!hasOpenPort(servers)) {
+      return new MirrorAnswer.Silence("no connection to " + servers + " can be opened");
     }
     return in(
         query.source(),
         source -> {
-          KafkaFuture<String> id = source.admin().describeCluster().clusterId();
-          try {
-            id.get(deadline.withCleanupTime().remainingMillis(), TimeUnit.MILLISECONDS);
-          } catch (TimeoutException e) {
-            return new MirrorAnswer.Silence("no broker answers at " + query.source().servers());
-          } catch (ExecutionException e) {
-            throw new UnansweredException(
-                query.source().servers() + " refuses the login: " + ClientErrors.describe(e), true);
+          if (!source.succeeds(
+              source.admin().describeCluster().clusterId(), "logging in", TimeoutException.class)) {
+            return new MirrorAnswer.Silence(
+                servers + " accepts connections, but does not answer in the expected protocol");
           }
           Map<String, String> ids = new TreeMap<>();
           source.topics(query.selection()::hasTopic).values().stream()
@@ -83,10 +84,29 @@ public record MirrorQueries(QueryDeadline deadline) {
         });
   }
 
-  private static boolean resolves(String servers) {
-    return Stream.of(servers.split(",", -1))
-        .map(server -> server.substring(0, server.lastIndexOf(':')))
-        .anyMatch(host -> !new InetSocketAddress(host, 1).isUnresolved());
+  private static boolean hasOpenPort(String servers) throws InterruptedException {
+    List<Callable<Boolean>> attempts = new ArrayList<>();
+    for (String server : servers.split(",", -1)) {
+      int colon = server.lastIndexOf(':');
+      attempts.add(
+          () -> {
+            try (Socket socket = new Socket()) {
+              socket.connect(
+                  new InetSocketAddress(
+                      server.substring(0, colon), Integer.parseInt(server.substring(colon + 1))),
+                  CONNECT_MILLIS);
+              return true;
+            }
+          });
+    }
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      return threads.invokeAny(attempts);
+    } catch (ExecutionException e) {
+      return false;
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   private static List<MirrorRecord> ownMirrors(ClusterClient source)

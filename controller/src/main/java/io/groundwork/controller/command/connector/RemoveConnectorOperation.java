@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.connector;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -22,6 +23,7 @@ import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
+import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
 
@@ -34,6 +36,13 @@ public record RemoveConnectorOperation(String name, boolean dryRun, UserConsent 
 
   @Override
   public void run(RunContext context) {
+    String mirror = MirrorSelection.ofConnector(name).orElse(null);
+    if (mirror != null) {
+      throw new InvalidInputException(
+          "--connector " + name,
+          "it is a part of the mirror " + mirror,
+          "Run 'groundwork remove --mirror " + mirror + "'.");
+    }
     PlanContext planContext =
         new Preflight(context).connect(dryRun ? Access.VERIFY : Access.CHANGE);
     ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_CONNECTOR);

@@ -22,6 +22,7 @@ public final class CommandNames {
           "start",
           "rebalance",
           "remove",
+          "failover",
           "validate",
           "manifests",
           "metrics",

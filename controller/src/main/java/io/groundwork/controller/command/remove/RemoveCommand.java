@@ -5,6 +5,7 @@ import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.TerminalPrompt;
+import io.groundwork.controller.command.mirror.RemoveMirrorOperation;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.ssh.SshReachability;
 import java.util.concurrent.Callable;
@@ -17,7 +18,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "remove",
     description = {
-      "Removes a host from its clusters, or deletes a topic or a connector.",
+      "Removes a host from its clusters, or deletes a topic, a connector or a mirror.",
       "",
       "With --host: moves its partitions to the other brokers, removes it from the ZooKeeper ensemble or from Kafka's"
           + " controllers, stops its units, and uninstalls what the clusters needed on it. Refuses"
@@ -41,7 +42,9 @@ import picocli.CommandLine.ParentCommand;
       "",
       "With --topic: shows the topic's size, its last write and its readers, then deletes it with its messages. Refuses while it is read or written. Nothing else deletes a topic.",
       "",
-      "With --connector: deletes a connector of Kafka Connect and its secrets, and names what stays behind, such as its position. Nothing else deletes a connector."
+      "With --connector: deletes a connector of Kafka Connect and its secrets, and names what stays behind, such as its position. Nothing else deletes a connector.",
+      "",
+      "With --mirror: deletes a mirror with its positions. The copied topics and the groups stay."
     },
     footer = {
       "",
@@ -55,7 +58,8 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork remove --host node5 --gone -i hosts.yaml",
       "    if node5 is permanently lost",
       "  groundwork remove --topic clicks -i hosts.yaml --dry-run",
-      "  groundwork remove --connector shop -i hosts.yaml"
+      "  groundwork remove --connector shop -i hosts.yaml",
+      "  groundwork remove --mirror prod -i standby.yaml"
     })
 public final class RemoveCommand implements Callable<Integer> {
   @ParentCommand private GlobalOptions options = new GlobalOptions();
@@ -74,6 +78,9 @@ public final class RemoveCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Name of the connector to delete.")
   private @Nullable String connector;
+
+  @Option(names = "--mirror", paramLabel = "NAME", description = "Name of the mirror to delete.")
+  private @Nullable String mirror;
 
   @Option(
       names = "--throttle",
@@ -116,6 +123,14 @@ public final class RemoveCommand implements Callable<Integer> {
   public Integer call() {
     CommandExecution commandExecution =
         new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (mirror != null) {
+      return host != null || topic != null || connector != null || gone || deleteData != null
+          ? commandExecution.refuse(
+              "--mirror cannot be used with --host, --topic, --connector, --gone or --delete-data",
+              "Remove one thing at a time.")
+          : commandExecution.run(
+              new RemoveMirrorOperation(mirror, dryRun, TerminalPrompt.consent(yes)));
+    }
     if (connector != null) {
       return host != null || topic != null || gone || deleteData != null
           ? commandExecution.refuse(
@@ -135,7 +150,7 @@ public final class RemoveCommand implements Callable<Integer> {
     if (host == null) {
       return commandExecution.refuse(
           "--host or --topic is missing",
-          "Name what to remove: --host NAME, --topic NAME, or --connector NAME.");
+          "Name what to remove: --host NAME, --topic NAME, --connector NAME, or --mirror NAME.");
     }
     RemoveOperation.RemoveOptions removeOptions =
         new RemoveOperation.RemoveOptions(

@@ -44,6 +44,14 @@ final class ServiceReports {
                           .executor()
                           .start(
                               () ->
+                                  runner.readiness(planContext, component).stream()
+                                      .map(found -> line(name, found))
+                                      .toList()));
+                  uses.add(
+                      context
+                          .executor()
+                          .start(
+                              () ->
                                   component
                                       .liveChecks(planContext)
                                       .describeUse(context.sessionPool())));
@@ -58,13 +66,19 @@ final class ServiceReports {
             // Other lines name the services that are away.
             boolean isAway = found.host() != null && !services.isServing(component, found.host());
             if (!isAway && shown.add(found)) {
-              String text = found.seen() + "; " + found.why() + ". " + found.action();
-              lines.add(
-                  new StatusLine(component, found.host(), found.check(), found.level(), text));
+              lines.add(line(component, found));
             }
           }
         });
     HostExecutor.awaitAll(uses).forEach(lines::addAll);
     return lines;
+  }
+
+  private static StatusLine line(String component, Finding found) {
+    String text =
+        found.why().isEmpty()
+            ? found.seen()
+            : found.seen() + "; " + found.why() + ". " + found.action();
+    return new StatusLine(component, found.host(), found.check(), found.level(), text);
   }
 }

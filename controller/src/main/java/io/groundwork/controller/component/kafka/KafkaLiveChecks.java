@@ -8,6 +8,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.accounts.ClusterBlocks;
 import io.groundwork.controller.component.kafka.accounts.LibrdkafkaConfig;
 import io.groundwork.controller.component.kafka.accounts.UnmatchedRights;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
@@ -150,6 +151,11 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
           .hostsWith(Broker.NAME)
           .forEach(host -> StartedLogins.of(planContext, host).checkKeys(findings));
     }
+    Brokers.of(planContext)
+        .filter(brokers -> component.equals(Broker.NAME))
+        .ifPresent(
+            brokers ->
+                new ClusterBlocks(planContext.inventory(), brokers).check(nodeQueries, findings));
   }
 
   @Override

@@ -12,6 +12,9 @@ import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorRevie
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.UnlistedConnectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
+import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
 import io.groundwork.controller.component.kafkaconnect.plugins.LoadedPlugins;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.report.StatusLine;
@@ -27,6 +30,18 @@ record ConnectLiveChecks(
   @Override
   public void checkEdits(NodeQueries nodeQueries, Findings findings) {
     new UnlistedConnectors(workers, wanted).check(planContext.inventory(), nodeQueries, findings);
+    mirrors().forEach(mirror -> new MirrorEdits(mirror, nodeQueries, findings).check());
+  }
+
+  private List<Mirror> mirrors() {
+    return Mirror.all(planContext.inventory(), workers);
+  }
+
+  @Override
+  public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
+    mirrors()
+        .forEach(
+            mirror -> new MirrorReadiness(mirror, nodeQueries).findings().forEach(findings::add));
   }
 
   @Override

@@ -28,12 +28,18 @@ import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValid
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
+import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorAlerts;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorConnectors;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorRemoval;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorValidation;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerPhases;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerRecovery;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkersCanStop;
+import io.groundwork.controller.component.metrics.InventoryAlerts;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.security.ServiceAccounts;
@@ -57,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 /** Installs the workers of Kafka Connect, in distributed mode, for the inventory's Kafka. */
 @AutoService(Component.class)
 public final class KafkaConnectComponent
-    implements MemberComponent, KafkaClientComponent, ServiceAccounts {
+    implements MemberComponent, KafkaClientComponent, ServiceAccounts, InventoryAlerts {
   private static final String NAME = Worker.NAME;
 
   @Override
@@ -109,9 +115,15 @@ public final class KafkaConnectComponent
   }
 
   @Override
+  public List<Alert> alerts(Inventory inventory) {
+    return MirrorAlerts.of(inventory);
+  }
+
+  @Override
   public void validate(Inventory inventory, Problems problems) {
     new ConnectValidation(inventory, problems).check();
     ConnectorValidation.validate(inventory, problems);
+    MirrorValidation.check(inventory, problems);
   }
 
   @Override
@@ -130,7 +142,11 @@ public final class KafkaConnectComponent
             .evidence(data)
             .evidence(Worker.evidence())
             .evidence(
-                wanted(inventory).stream().map(each -> SecretsFile.evidence(each.name())).toList())
+                Stream.concat(
+                        WantedConnector.listed(inventory).stream().map(WantedConnector::name),
+                        MirrorConnectors.names(inventory))
+                    .map(SecretsFile::evidence)
+                    .toList())
             .evidence(List.of(Facts.SERVICE_LOCALES))
             .evidence(UnitSandbox.evidence(Worker.UNIT, data))
             .probe();
@@ -167,12 +183,14 @@ public final class KafkaConnectComponent
                     "topic " + topic + " not deleted",
                     "Kafka Connect keeps " + each.content() + " in it",
                     "To give Connect up, first run 'groundwork reset --only kafka-connect', and delete the role from the inventory."))
-        .orElse(null);
+        .orElse(MirrorRemoval.deletionBlockedBy(planContext.inventory(), topic));
   }
 
   @Override
   public Map<String, UserSettings> accounts(Inventory inventory) {
-    Map<String, UserSettings> accounts = new TreeMap<>(WantedConnector.accounts(wanted(inventory)));
+    Map<String, UserSettings> accounts =
+        new TreeMap<>(WantedConnector.accounts(WantedConnector.listed(inventory)));
+    accounts.putAll(MirrorConnectors.accounts(inventory));
     if (!inventory.with(NAME).isEmpty()) {
       accounts.put(WorkerIdentity.USER, WorkerIdentity.account(inventory));
     }
@@ -180,8 +198,11 @@ public final class KafkaConnectComponent
   }
 
   /** Returns all connectors that the inventory asks for. */
-  private static List<WantedConnector> wanted(Inventory inventory) {
-    return WantedConnector.listed(inventory);
+  private static List<WantedConnector> wanted(Inventory inventory, Workers workers) {
+    return Stream.concat(
+            WantedConnector.listed(inventory).stream(),
+            MirrorConnectors.wanted(inventory, workers).stream())
+        .toList();
   }
 
   @Override
@@ -198,7 +219,7 @@ public final class KafkaConnectComponent
                     planContext,
                     workers,
                     plugins(planContext, workers),
-                    wanted(planContext.inventory())))
+                    wanted(planContext.inventory(), workers)))
         .orElse(LiveChecks.NONE);
   }
 
@@ -208,10 +229,14 @@ public final class KafkaConnectComponent
   }
 
   private static List<Phase> phases(PlanContext planContext, Workers workers) {
-    Connectors connectors = new Connectors(planContext, workers, wanted(planContext.inventory()));
+    Connectors connectors =
+        new Connectors(planContext, workers, wanted(planContext.inventory(), workers));
     List<Phase> beforeRestarts = new ArrayList<>(List.of(plugins(planContext, workers).phase()));
     beforeRestarts.addAll(connectors.beforeRestarts());
-    List<Phase> afterStart = connectors.afterStart();
+    List<Mirror> mirrors = Mirror.all(planContext.inventory(), workers);
+    List<Phase> afterStart = new ArrayList<>(Mirror.recordPhase(mirrors));
+    afterStart.addAll(connectors.afterStart());
+    afterStart.addAll(Mirror.arrivalPhase(mirrors));
     return new WorkerPhases(planContext, workers).all(beforeRestarts, afterStart);
   }
 
@@ -219,7 +244,7 @@ public final class KafkaConnectComponent
     return new PluginChecks(
         planContext,
         workers,
-        wanted(planContext.inventory()).stream()
+        wanted(planContext.inventory(), workers).stream()
             .collect(
                 Collectors.toMap(
                     WantedConnector::name,

@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.metrics;
 
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberComponent.Panel;
 import io.groundwork.controller.component.Templates;
@@ -16,7 +18,8 @@ import java.util.Map;
  *
  * @param cluster the label of all targets
  */
-public record MonitoringFiles(String cluster, List<Target> targets) {
+public record MonitoringFiles(
+    String cluster, List<Target> targets, List<InventoryAlerts.Alert> alerts) {
   private static final String NODE = "node-exporter";
 
   /** An endpoint with its labels. */
@@ -32,7 +35,14 @@ public record MonitoringFiles(String cluster, List<Target> targets) {
       MetricsEndpoint.all(host)
           .forEach(e -> targets.add(new Target(e.component(), host.name(), e.address())));
     }
-    return new MonitoringFiles(inventory.cluster(), targets);
+    List<InventoryAlerts.Alert> alerts = new ArrayList<>();
+    for (Component component : Components.of(inventory)) {
+      if (component instanceof InventoryAlerts own
+          && targets.stream().anyMatch(target -> target.job().equals(component.schema().name()))) {
+        alerts.addAll(own.alerts(inventory));
+      }
+    }
+    return new MonitoringFiles(inventory.cluster(), targets, alerts);
   }
 
   /** Checks whether any host has metrics of this component. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Setting;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,12 @@ public record SecuritySettings(
                 "What happens to users and rights in the cluster that are not listed here: keep, or"
                     + " remove.",
             value = "keep")
-        Others otherUsers) {
+        Others otherUsers,
+    @Setting(
+            doc =
+                "Blocks of writes that install lifts, by the names that status shows. A fail-over sets them.",
+            value = "[]")
+        List<String> unblock) {
 
   /** The name of the component. */
   public static final String NAME = "security";

@@ -70,6 +70,32 @@ public final class LiveCheckRunner {
                 start(findings -> checks.checkValues(context.sessionPool(), findings))));
   }
 
+  /** Returns how ready the cluster of a component is to take the place of another. */
+  public List<Finding> readiness(PlanContext planContext, Component component) {
+    Findings findings = new Findings();
+    if (isSelected(component)) {
+      component.liveChecks(planContext).checkReadiness(context.sessionPool(), findings);
+    }
+    return findings.all();
+  }
+
+  /** Reports the same for all components; what passes becomes a note. */
+  public void reportReadiness(PlanContext planContext) {
+    for (Component component : context.runInputs().components().values()) {
+      String name = component.schema().name();
+      for (Finding found :
+          planContext.hostsWith(name).isEmpty()
+              ? List.<Finding>of()
+              : readiness(planContext, component)) {
+        if (found.level() == Level.PASS) {
+          context.note(null, name, found.check() + ": " + found.seen());
+        } else {
+          report(found);
+        }
+      }
+    }
+  }
+
   /**
    * Begins all checks of the running services, while gates are checked. What no change and no
    * waiting can fix is reported at once.

@@ -15,6 +15,9 @@ public enum ChangingCommand {
   REMOVE_TOPIC,
   REMOVE_CONNECTOR,
   RESTART_CONNECTOR,
+  REMOVE_MIRROR,
+  /** In the receiving cluster, and in a source whose writes it denies. */
+  FAILOVER,
   REBUILD,
   RESET,
   /** A {@code reset} that hands an adopted cluster back. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import static io.groundwork.controller.engine.review.ChangingCommand.FAILOVER;
 import static io.groundwork.controller.engine.review.ChangingCommand.HAND_BACK;
 import static io.groundwork.controller.engine.review.ChangingCommand.INSTALL;
 import static io.groundwork.controller.engine.review.ChangingCommand.REBALANCE;
@@ -8,6 +9,7 @@ import static io.groundwork.controller.engine.review.ChangingCommand.REBUILD;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_CONNECTOR;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_DEAD_HOST;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_HOST;
+import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_MIRROR;
 import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_TOPIC;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESET;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESTART;
@@ -61,7 +63,9 @@ public final class Exemptions {
                   REMOVE_DEAD_HOST,
                   REMOVE_TOPIC,
                   REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
                   RESTART_CONNECTOR,
+                  FAILOVER,
                   REBUILD),
               List.of(REMOVAL),
               "it uninstalls nothing"),
@@ -76,7 +80,9 @@ public final class Exemptions {
                   REMOVE_DEAD_HOST,
                   REMOVE_TOPIC,
                   REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
                   RESTART_CONNECTOR,
+                  FAILOVER,
                   REBUILD,
                   RESET,
                   HAND_BACK),
@@ -112,7 +118,9 @@ public final class Exemptions {
                   REBALANCE,
                   REMOVE_TOPIC,
                   REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
                   RESTART_CONNECTOR,
+                  FAILOVER,
                   RESET,
                   HAND_BACK),
               List.of(
@@ -128,13 +136,29 @@ public final class Exemptions {
                   CLOCKS),
               "it starts nothing with the inventory's values, and must work on a machine that no longer fits them, such as one with a full disk"),
           new Exemption(
-              List.of(STOP, REBALANCE, REMOVE_TOPIC, REMOVE_CONNECTOR, RESTART_CONNECTOR, RESET),
+              List.of(
+                  STOP,
+                  REBALANCE,
+                  REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
+                  RESTART_CONNECTOR,
+                  FAILOVER,
+                  RESET),
               List.of(DATA, CHANGES, AVAILABILITY),
               "it starts and restarts no service"),
           new Exemption(
-              List.of(STOP, REBALANCE, RESTART_CONNECTOR), List.of(DELETION), "it deletes no data"),
+              List.of(STOP, REBALANCE, RESTART_CONNECTOR, FAILOVER),
+              List.of(DELETION),
+              "it deletes no data"),
           new Exemption(
-              List.of(REBALANCE, REMOVE_TOPIC, REMOVE_CONNECTOR, RESTART_CONNECTOR),
+              List.of(
+                  REBALANCE,
+                  REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
+                  RESTART_CONNECTOR,
+                  FAILOVER),
               List.of(TAKEOVER_BEGUN, TAKEOVER_FINISHED),
               "it only talks to Kafka, whichever installation runs it"),
           new Exemption(

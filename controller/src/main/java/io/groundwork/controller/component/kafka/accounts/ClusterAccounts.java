@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.accounts;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -60,7 +61,9 @@ public final class ClusterAccounts {
             Broker.UNIT, brokers.servers(), logins(), passwords, texts, removesOthers);
     Set<String> listed = new TreeSet<>(texts);
     passwords.keySet().forEach(user -> listed.add(KafkaQuery.Accounts.USER + user));
-    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), List.of(accounts)))
+    List<Resource> resources = new ArrayList<>(List.of(accounts));
+    resources.addAll(new ClusterBlocks(inventory, brokers).resources());
+    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources))
         .withGates(List.of(new ListedAccounts(brokers, listed, removesOthers)));
   }
 
@@ -68,7 +71,8 @@ public final class ClusterAccounts {
     return "SSL://" + IpAddresses.endpoint(host().address(), settings.scramPort());
   }
 
-  private static List<KafkaRight> rights(String name, UserSettings user) {
+  /** Returns the rights that the inventory gives a user. */
+  public static List<KafkaRight> rights(String name, UserSettings user) {
     List<KafkaRight> rights = new ArrayList<>();
     if (user.administrator()) {
       for (String type : List.of("TOPIC", "GROUP", "TRANSACTIONAL_ID", "DELEGATION_TOKEN")) {

@@ -30,7 +30,12 @@ public record ConnectSettings(
             value = "{}")
         Map<String, PluginArchive> plugins,
     @Setting(doc = "Connectors by name. One that is not listed stays as it is.", value = "{}")
-        Map<String, ConnectorSettings> connectors) {
+        Map<String, ConnectorSettings> connectors,
+    @Setting(
+            doc =
+                "Mirrors by name, which copy topics and groups from other clusters into this one.",
+            value = "{}")
+        Map<String, MirrorSettings> mirrors) {
 
   /** The file of a plug-in. */
   public record PluginArchive(

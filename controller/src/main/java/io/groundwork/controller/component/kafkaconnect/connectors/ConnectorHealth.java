@@ -120,6 +120,9 @@ public final class ConnectorHealth {
           Level.ERROR,
           "last reported as " + text + ", but a worker is down; its tasks are about to move");
     }
+    if (state.isRetired()) {
+      return line(name, Level.PASS, text + "; it has been stopped for good");
+    }
     if (listed == null) {
       return line(name, Level.PASS, text + "; not in the inventory");
     }

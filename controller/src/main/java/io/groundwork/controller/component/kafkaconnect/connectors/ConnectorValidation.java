@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -63,6 +64,14 @@ public final class ConnectorValidation {
           KEY,
           name);
       return;
+    }
+    if (MirrorSelection.ofConnector(name).isPresent()) {
+      problems.checkShared(
+          new Violation(
+              "the name " + name + " is reserved for the connectors of mirrors",
+              "choose another name"),
+          KEY,
+          name);
     }
     if (!CLASS.matcher(connector.class_()).matches()) {
       problems.checkShared(

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
@@ -45,7 +46,11 @@ public record UnlistedConnectors(Workers workers, List<WantedConnector> wanted) 
             losesAccount
                 ? "with security.other_users: remove, they would lose their accounts and fail"
                 : "they stay as they are, and a new worker gets none of their secrets",
-            "List them, or delete each with 'groundwork remove --connector " + named.get(0) + "'.",
+            "List them, or delete each with 'groundwork remove "
+                + MirrorSelection.ofConnector(named.get(0))
+                    .map(mirror -> "--mirror " + mirror)
+                    .orElse("--connector " + named.get(0))
+                + "'.",
             false));
   }
 

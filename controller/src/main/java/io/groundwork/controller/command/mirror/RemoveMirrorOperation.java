@@ -1,0 +1,93 @@
+package io.groundwork.controller.command.mirror;
+
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorRemoval;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorValidation;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.util.List;
+
+/** Deletes a mirror with its positions and secrets. The copied topics and the groups stay. */
+public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent consent)
+    implements Operation {
+  @Override
+  public void run(RunContext context) {
+    Inventory inventory = context.runInputs().inventory();
+    if (!MirrorValidation.isName(name)) {
+      throw MirrorRun.unknown(inventory, name, "this is no name of a mirror");
+    }
+    MirrorRun run = MirrorRun.connect(context, name, dryRun);
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_MIRROR);
+    review.require(run.hosts(), hosts -> new IntendedChange.InCluster(hosts, true));
+    boolean isListed = ListedMirror.named(inventory, name).isPresent();
+    try {
+      MirrorRemoval removal = MirrorRemoval.read(run.workers(), name, context.sessionPool());
+      if (removal.isEmpty() && !isListed) {
+        throw MirrorRun.unknown(inventory, name, "the cluster has no such mirror");
+      }
+      if (removal.isEmpty()) {
+        run.note("nothing to do: the cluster has no mirror " + name);
+      } else {
+        remove(run, review, removal);
+      }
+    } catch (IOException e) {
+      throw run.unanswered(e);
+    }
+    if (isListed) {
+      context.report(
+          Finding.warning(
+              null,
+              "mirror-listed",
+              "the inventory lists the mirror " + name,
+              "the next install copies everything again, and refuses while the topics have messages",
+              "Delete it from kafka-connect.mirrors, unless you want that."));
+    }
+    run.markComplete();
+  }
+
+  private void remove(MirrorRun run, ChangeReview review, MirrorRemoval removal)
+      throws IOException {
+    MirrorRecord stored = removal.stored();
+    MirrorRecord.Failover failover = stored == null ? null : stored.failover();
+    if (failover != null && !failover.isComplete()) {
+      throw run.refuse(
+          "its fail-over is not complete, and the groups would never get their positions",
+          "Run 'groundwork failover " + name + "' first.");
+    }
+    run.note(
+        "stays behind: the copied topics"
+            + (stored == null ? "" : " " + NameSample.of(stored.selection().copies().all()))
+            + " with their messages, and the positions of the groups");
+    if (run.workers().login() == Worker.Login.SCRAM) {
+      run.note(
+          "stays behind: the accounts of its connectors; with security.other_users: remove, install deletes them");
+    }
+    if (failover != null && failover.kind() == MirrorRecord.Failover.Kind.PLANNED) {
+      run.note("stays behind: the block of writes in the source, if the fail-over has set one");
+    }
+    List<Phase> phases = removal.phases(run.context().sessionPool());
+    if (!dryRun) {
+      review.confirm(
+          consent,
+          List.of(
+              "The mirror "
+                  + name
+                  + " will be deleted with its positions."
+                  + (failover == null ? " It cannot continue or fail over afterwards." : "")));
+      run.context().hostOutcomes().markChanged(run.workers().queried().name());
+      run.apply(phases.toArray(Phase[]::new));
+    }
+    run.report("Remove", dryRun, "present", "deleted");
+  }
+}

@@ -1,0 +1,203 @@
+package io.groundwork.controller.command.mirror;
+
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.accounts.ClusterBlocks;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.engine.Cancellation;
+import io.groundwork.controller.engine.OperationRunner;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.RunScope;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.EventSink;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * A second run within a fail-over, on the hosts of the source. It has its own connections, locks
+ * and review, and is not cancelled with the first, so that it can lift its block after any error.
+ */
+final class SourceRun {
+  /**
+   * The block that a fail-over sets.
+   *
+   * @param mustStay says after an error whether it is too late to lift it
+   */
+  record Block(String name, MirrorSelection selection, BooleanSupplier mustStay) {}
+
+  /** Work in the receiving cluster. */
+  interface Work<T> {
+    T run() throws IOException;
+  }
+
+  private final MirrorRun outer;
+  private final RunContext context;
+  private final PlanContext hosts;
+  private final ChangeReview review;
+  private final ClusterBlocks blocks;
+
+  private SourceRun(MirrorRun outer, RunContext context, Access access) {
+    this.outer = outer;
+    this.context = context;
+    this.hosts = new Preflight(context).connect(access);
+    this.review = new ChangeReview(context, ChangingCommand.FAILOVER);
+    review.require(hosts, all -> new IntendedChange.InCluster(all, false));
+    Brokers brokers =
+        Brokers.of(hosts)
+            .orElseThrow(
+                () ->
+                    outer.refuse(
+                        "writing cannot be denied, because the brokers of "
+                            + hosts.inventory().cluster()
+                            + " cannot be reached by SSH",
+                        "Restore the access, or name the source by from.brokers and stop its producers yourself."));
+    this.blocks = new ClusterBlocks(hosts.inventory(), brokers);
+  }
+
+  /** Checks that the block could be set. */
+  static void rehearse(MirrorRun outer, Inventory source, String block) throws IOException {
+    requireKept(outer, source, block);
+    Boolean unused = within(outer, source, Access.VERIFY, run -> () -> true);
+  }
+
+  /**
+   * Denies writing and does the work. If that fails, writing is allowed again.
+   *
+   * @param ask asks for consent, once the source has passed the review
+   */
+  static <T> T whileBlocked(
+      MirrorRun outer, Inventory source, Block block, Runnable ask, Work<T> work)
+      throws IOException {
+    requireKept(outer, source, block.name());
+    return within(outer, source, Access.CHANGE, run -> () -> run.blocked(block, ask, work));
+  }
+
+  private static void requireKept(MirrorRun outer, Inventory source, String block) {
+    if (ClusterBlocks.lifted(source).contains(block)) {
+      throw outer.refuse(
+          "security.unblock of "
+              + source.cluster()
+              + " names "
+              + block
+              + ", so its next install would lift the block of this fail-over",
+          "Delete that entry, then run the command again.");
+    }
+  }
+
+  private <T> T blocked(Block block, Runnable ask, Work<T> work) throws IOException {
+    ask.run();
+    review.confirm(UserConsent.GIVEN);
+    boolean isDone = false;
+    try {
+      new MirrorRun(context, hosts, outer.name())
+          .apply(blocks.set(block.name(), block.selection()));
+      outer.note(
+          "writing is denied in " + hosts.inventory().cluster() + " by the block " + block.name());
+      T result = work.run();
+      isDone = true;
+      return result;
+    } finally {
+      if (!isDone && block.mustStay().getAsBoolean()) {
+        outer.note(
+            "the block stays, because the fail-over may be recorded already; run the command again");
+      } else if (!isDone) {
+        lift(block.name());
+      }
+    }
+  }
+
+  private void lift(String block) {
+    String cluster = hosts.inventory().cluster();
+    RunContext fresh =
+        new RunContext(
+            context.runInputs(),
+            context.scope(),
+            context.executor(),
+            context.sessionPool(),
+            context.hostOutcomes(),
+            new Cancellation());
+    try {
+      new MirrorRun(fresh, hosts, outer.name()).apply(blocks.lift(block));
+      outer.note(
+          "the block is lifted: clients can write to "
+              + cluster
+              + " again, and the mirror keeps running");
+    } catch (RunAbortedException e) {
+      context.report(
+          Finding.error(
+              null,
+              "writes-blocked",
+              "the block " + block + " may still deny writing in " + cluster,
+              "it could not be lifted",
+              "Run the fail-over again, or add the block to security.unblock there and run install there."));
+    }
+  }
+
+  /**
+   * The runner reports and swallows what ends its operation, so a missing result ends the first
+   * run.
+   */
+  private static <T> T within(
+      MirrorRun outer, Inventory source, Access access, Function<SourceRun, Work<T>> work)
+      throws IOException {
+    RunInputs first = outer.context().runInputs();
+    RunInputs inputs =
+        first.withInventory(source).withEvents(event -> forward(event, first.events()));
+    RunScope scope =
+        RunScope.of(
+            source,
+            first.components().keySet(),
+            List.of(),
+            List.of(),
+            outer.context().scope().forks());
+    List<T> result = new ArrayList<>();
+    try {
+      var unused =
+          new OperationRunner(inputs, scope, new Cancellation())
+              .run(
+                  context -> {
+                    try {
+                      result.add(work.apply(new SourceRun(outer, context, access)).run());
+                    } catch (IOException e) {
+                      throw new UncheckedIOException(e);
+                    }
+                  });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    if (result.isEmpty()) {
+      throw new RunAbortedException("the fail-over has stopped before the mirror");
+    }
+    return result.get(0);
+  }
+
+  /**
+   * The tables of the report are those of the receiving cluster, whose hosts may have the same
+   * names.
+   */
+  private static void forward(Event event, EventSink sink) {
+    if (event instanceof Event.Failed failed) {
+      String where =
+          failed.host() == null ? "in the source, " : "on " + failed.host() + " of the source, ";
+      sink.add(
+          new Event.Failed(
+              null, where + failed.what(), failed.why(), failed.nextStep(), failed.exitCode()));
+    } else if (event instanceof Finding || event instanceof Event.GateChecked) {
+      sink.add(event);
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.GroupPosition;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorRoute;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.KafkaMirror;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A mirror of the inventory with the workers that run it. It asks both clusters from their hosts.
+ */
+public final class Mirror {
+  /** Longer than the probe waits for a source that has fallen silent. */
+  private static final int SOURCE_MILLIS = 40_000;
+
+  private static final int TARGET_MILLIS = 20_000;
+
+  static final int MILLIS = 60_000;
+
+  /** Comparing the messages of one partition takes as long as reading them. */
+  private static final int TRANSLATION_MILLIS = 4 * 3_600_000;
+
+  private final ListedMirror listed;
+  private final Workers workers;
+  private final MirrorRoute route;
+
+  public Mirror(ListedMirror listed, Workers workers) {
+    this.listed = listed;
+    this.workers = workers;
+    this.route =
+        new MirrorRoute(
+            listed.selection(),
+            SourceLogin.of(listed),
+            MirrorConnectors.targetLogin(listed, workers));
+  }
+
+  public static List<Mirror> all(Inventory inventory, Workers workers) {
+    return ListedMirror.all(inventory).stream().map(listed -> new Mirror(listed, workers)).toList();
+  }
+
+  /** Returns the phase that records the mirrors. It precedes their connectors. */
+  public static List<Phase> recordPhase(List<Mirror> all) {
+    return all.isEmpty()
+        ? List.of()
+        : List.of(
+            new Phase(
+                Worker.NAME,
+                "Mirrors",
+                Map.of(
+                    all.get(0).host(),
+                    all.stream()
+                        .<Resource>map(each -> new KafkaMirror(Worker.UNIT, each.route))
+                        .toList())));
+  }
+
+  /** Returns the phase that follows their connectors. */
+  public static List<Phase> arrivalPhase(List<Mirror> all) {
+    return all.isEmpty()
+        ? List.of()
+        : List.of(
+            new Phase(Worker.NAME, "Copy", Map.of())
+                .withGates(all.stream().<Gate>map(MirrorArrival::new).toList()));
+  }
+
+  public String name() {
+    return listed.name();
+  }
+
+  public ListedMirror listed() {
+    return listed;
+  }
+
+  public MirrorSelection selection() {
+    return route.selection();
+  }
+
+  MirrorRoute route() {
+    return route;
+  }
+
+  Workers workers() {
+    return workers;
+  }
+
+  /** Returns the host that reaches both clusters. */
+  public String host() {
+    return workers.queried().name();
+  }
+
+  MirrorQuery.Site site() {
+    return new MirrorQuery.Site(
+        workers.queried().runningEndpoint(), workers.queried().home() + "/libs");
+  }
+
+  Answer readSource(NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        host(), new MirrorQuery.ReadSource(route.source(), selection(), SOURCE_MILLIS));
+  }
+
+  /** Asks on a broker's host, because the mirror's account may not exist yet. */
+  Answer readTarget(NodeQueries nodeQueries) {
+    Brokers brokers = workers.brokers();
+    return nodeQueries.ask(
+        brokers.queryHost(),
+        new MirrorQuery.ReadTarget(
+            ClusterLogin.ofMember(brokers.servers()), selection(), TARGET_MILLIS));
+  }
+
+  /**
+   * Returns its record; empty before its first install.
+   *
+   * @throws IOException if the cluster does not answer
+   */
+  public Optional<MirrorRecord> stored(NodeQueries nodeQueries) throws IOException {
+    return Optional.ofNullable(
+        MirrorAnswer.require(readTarget(nodeQueries), MirrorAnswer.Target.class)
+            .mirrors()
+            .get(name()));
+  }
+
+  Answer compare(MirrorRecord stored, NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        host(), new MirrorQuery.Compare(route, site(), stored.topicIds(), MILLIS));
+  }
+
+  /** Returns the positions of the groups, by comparing the messages of both clusters. */
+  public List<GroupPosition> translate(boolean isCopying, NodeQueries nodeQueries)
+      throws IOException {
+    return pages(
+        from -> new MirrorQuery.Translate(route, site(), isCopying, from, TRANSLATION_MILLIS),
+        nodeQueries);
+  }
+
+  /** Returns the positions of the groups without asking the source. */
+  public List<GroupPosition> checkpoints(NodeQueries nodeQueries) throws IOException {
+    return pages(
+        from -> new MirrorQuery.ReadCheckpoints(route, site().libraries(), from, 10 * MILLIS),
+        nodeQueries);
+  }
+
+  private List<GroupPosition> pages(
+      Function<String, NodeQuery.ReadOnly> query, NodeQueries nodeQueries) throws IOException {
+    List<GroupPosition> all = new ArrayList<>();
+    for (String from = ""; from != null; ) {
+      MirrorAnswer.Positions page =
+          MirrorAnswer.require(
+              nodeQueries.ask(host(), query.apply(from)), MirrorAnswer.Positions.class);
+      all.addAll(page.all());
+      from = page.next();
+    }
+    return all;
+  }
+
+  /** Looks at the clients of both clusters twice, this far apart. */
+  public MirrorAnswer.Clients clients(Duration apart, NodeQueries nodeQueries) throws IOException {
+    return MirrorAnswer.require(
+        nodeQueries.ask(
+            host(), new MirrorQuery.WatchClients(route, (int) apart.toMillis(), MILLIS)),
+        MirrorAnswer.Clients.class);
+  }
+
+  public MirrorAnswer.Backlog backlog(NodeQueries nodeQueries) throws IOException {
+    return MirrorAnswer.require(
+        nodeQueries.ask(host(), new MirrorQuery.ReadBacklog(route, site(), MILLIS)),
+        MirrorAnswer.Backlog.class);
+  }
+
+  public MirrorAnswer.Copies copies(NodeQueries nodeQueries) throws IOException {
+    return MirrorAnswer.require(
+        nodeQueries.ask(host(), new MirrorQuery.ReadCopies(route.target(), selection(), MILLIS)),
+        MirrorAnswer.Copies.class);
+  }
+
+  /** Formats a number of messages: 1 message, 100,000 messages. */
+  public static String messages(long number) {
+    return String.format(Locale.ROOT, "%,d message%s", number, number == 1 ? "" : "s");
+  }
+
+  /** Formats a time since the epoch, in UTC. */
+  public static String time(long millis) {
+    return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Mirror mirror && mirror.route.equals(route);
+  }
+
+  @Override
+  public int hashCode() {
+    return route.hashCode();
+  }
+}

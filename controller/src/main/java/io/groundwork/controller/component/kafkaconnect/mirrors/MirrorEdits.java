@@ -1,0 +1,110 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.MirrorConflict;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.WriteBlock;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafka.accounts.ClusterBlocks;
+import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Inventory;
+
+/** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
+public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findings) {
+  private static final String CHECK = "mirror";
+
+  public void check() {
+    boolean runs = ClusterTopics.canBeRead(mirror.workers().brokers());
+    // If the cluster does not answer, the resource makes the same checks before the first copy.
+    MirrorAnswer.Target target =
+        runs && mirror.readTarget(nodeQueries) instanceof MirrorAnswer.Target found ? found : null;
+    MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
+    if (stored != null && stored.failover() != null) {
+      checkStillStopped();
+      return;
+    }
+    Answer answer = mirror.readSource(nodeQueries);
+    MirrorAnswer.Source source = answer instanceof MirrorAnswer.Source found ? found : null;
+    if (source == null) {
+      boolean isNew =
+          target == null ? !mirror.workers().queried().started().exists() : stored == null;
+      reportUnread(
+          answer,
+          isNew
+              || (stored != null
+                  && !stored.origin().servers().equals(mirror.route().source().servers())));
+    }
+    if (target != null) {
+      MirrorConflict.find(mirror.selection(), source, target)
+          .forEach(each -> error(each.seen(), each.why(), each.next()));
+      checkBlocks();
+    }
+  }
+
+  /** A standby must stay changeable while its source is away. */
+  private void reportUnread(Answer answer, boolean isNeeded) {
+    String seen = "mirror " + mirror.name() + ": " + mirror.host() + " cannot read the source";
+    String next =
+        "Check that the source runs, that its firewall lets the workers in, and "
+            + mirror.listed().place()
+            + ".from.";
+    findings.add(
+        new Finding(
+            null,
+            CHECK,
+            isNeeded ? Level.ERROR : Level.WARNING,
+            seen,
+            MirrorAnswer.whyNot(answer),
+            next,
+            false));
+  }
+
+  /** Its connectors carry the mark that keeps them stopped; a new one would not have it. */
+  private void checkStillStopped() {
+    if (mirror.workers().running().isEmpty()
+        || !(mirror.workers().connectors(nodeQueries)
+            instanceof ConnectAnswer.Connectors present)) {
+      return;
+    }
+    MirrorSelection selection = mirror.selection();
+    if (!present.byName().containsKey(selection.messagesConnector())
+        || (!selection.groups().all().isEmpty()
+            && !present.byName().containsKey(selection.groupsConnector()))) {
+      error(
+          "it has failed over, and one of its connectors is missing",
+          "a new one would copy from the former source again",
+          "Delete the mirror from the inventory, and run 'groundwork remove --mirror "
+              + mirror.name()
+              + "'.");
+    }
+  }
+
+  /** On the way back, the block of the first fail-over would deny the mirror, too. */
+  private void checkBlocks() {
+    Inventory inventory = mirror.listed().inventory();
+    for (WriteBlock block :
+        new ClusterBlocks(inventory, mirror.workers().brokers()).kept(nodeQueries)) {
+      if (block.topics().overlaps(mirror.selection().copies())) {
+        error(
+            "a fail-over has blocked writing to "
+                + NameSample.of(block.topics().all())
+                + " in this cluster",
+            "the mirror could not write either",
+            "Make sure that no producer uses this cluster, delete the old topics, and add "
+                + block.name()
+                + " to security.unblock.");
+      }
+    }
+  }
+
+  private void error(String seen, String why, String next) {
+    findings.add(Finding.error(null, CHECK, "mirror " + mirror.name() + ": " + seen, why, next));
+  }
+}

@@ -1,0 +1,240 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaRight;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorAnswer.Flaw;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafkaconnect.cluster.MirrorSettings;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Says whether the receiving cluster could take the place of a mirror's source. */
+public final class MirrorReadiness {
+  private final Mirror mirror;
+  private final NodeQueries nodeQueries;
+  private final List<Finding> found = new ArrayList<>();
+
+  public MirrorReadiness(Mirror mirror, NodeQueries nodeQueries) {
+    this.mirror = mirror;
+    this.nodeQueries = nodeQueries;
+  }
+
+  /** Returns the findings for status and verify. The first says how far the mirror is behind. */
+  public List<Finding> findings() {
+    try {
+      MirrorRecord stored = mirror.stored(nodeQueries).orElse(null);
+      if (stored == null) {
+        add(Level.ERROR, "not installed", "nothing is copied", "Run 'groundwork install'.");
+      } else if (stored.failover() != null) {
+        describe(stored.failover());
+      } else {
+        compare(stored, Level.ERROR);
+      }
+    } catch (IOException e) {
+      add(
+          Level.ERROR,
+          "its state is unknown",
+          String.valueOf(e.getMessage()),
+          "Check both clusters with 'groundwork status'.");
+    }
+    return found;
+  }
+
+  /** Returns those that a planned fail-over must heed. It waits for what is merely behind. */
+  public List<Finding> beforeFailover(MirrorRecord stored) throws IOException {
+    compare(stored, Level.WARNING);
+    return found;
+  }
+
+  /** Returns the reason against a fail-over without the source: that it answers. */
+  public List<Finding> beforeFailoverWithoutSource() {
+    Answer answer = mirror.readSource(nodeQueries);
+    if (answer instanceof MirrorAnswer.Silence silence) {
+      add(Level.PASS, "the source is gone: " + silence.why(), "", "");
+    } else {
+      add(
+          Level.ERROR,
+          answer instanceof MirrorAnswer.Source
+              ? "the source still answers at " + mirror.route().source().servers()
+              : "the source is not known to be gone: " + MirrorAnswer.whyNot(answer),
+          "its clients may still write there, and --gone would lose their messages",
+          "Run 'groundwork failover "
+              + mirror.name()
+              + "' without --gone, or stop the brokers of the source first.");
+    }
+    return found;
+  }
+
+  private void describe(MirrorRecord.Failover failover) {
+    String when = Mirror.time(failover.millis());
+    if (failover.isComplete()) {
+      add(Level.PASS, "failed over at " + when + ", and copies nothing any more", "", "");
+    } else {
+      add(
+          Level.ERROR,
+          "the fail-over of " + when + " is not complete",
+          "the groups may lack their positions",
+          "Run 'groundwork failover " + mirror.name() + "' again.");
+    }
+  }
+
+  private void compare(MirrorRecord stored, Level ofLag) throws IOException {
+    Answer answer = mirror.readSource(nodeQueries);
+    if (!(answer instanceof MirrorAnswer.Source source)) {
+      add(
+          Level.ERROR,
+          "the source cannot be read",
+          MirrorAnswer.whyNot(answer),
+          "Check the source and the network. If it is lost, run 'groundwork failover "
+              + mirror.name()
+              + " --gone'.");
+      return;
+    }
+    if (!source.clusterId().equals(stored.origin().clusterId())) {
+      add(
+          Level.ERROR,
+          "the source is now the cluster "
+              + source.clusterId()
+              + ", and was "
+              + stored.origin().clusterId(),
+          "the messages of both mix",
+          startAgain());
+      return;
+    }
+    MirrorAnswer.Readiness readiness =
+        MirrorAnswer.require(mirror.compare(stored, nodeQueries), MirrorAnswer.Readiness.class);
+    MirrorSettings.LagLimit limit = mirror.listed().settings().maxLag();
+    if (readiness.backlog().millis() > limit.duration().toMillis()) {
+      add(
+          ofLag,
+          describe(readiness),
+          "max_lag is "
+              + limit
+              + ", and "
+              + readiness.backlog().topics()
+              + " would lose these messages with the source",
+          "If it does not catch up, check the connector "
+              + mirror.selection().messagesConnector()
+              + " and the log of the workers.");
+    } else {
+      add(Level.PASS, describe(readiness), "", "");
+    }
+    new TreeMap<>(readiness.flaws()).forEach(this::describe);
+    compareRights();
+  }
+
+  static String describe(MirrorAnswer.Readiness readiness) {
+    return "%s and %d s behind, with %s and %s"
+        .formatted(
+            Mirror.messages(readiness.backlog().messages()),
+            readiness.backlog().millis() / 1000,
+            Format.count(readiness.topics(), "topic"),
+            Format.count(readiness.groups(), "group"));
+  }
+
+  private void describe(Flaw flaw, NameSample names) {
+    switch (flaw) {
+      case TOPIC_UNKNOWN ->
+          warn(
+              "topics that the source does not have: " + names,
+              "nothing is copied under these names",
+              "Check the names, and the rights of the mirror's user.");
+      case TOPIC_MISSING ->
+          warn(
+              "topics that have not arrived: " + names,
+              "the mirror looks for new ones every 10 s",
+              "If they stay missing, read the log of the workers.");
+      case TOPIC_RECREATED ->
+          add(
+              Level.ERROR,
+              "topics that were created again in the source: " + names,
+              "the copy mixes old and new messages, and may lack some",
+              startAgain());
+      case COPY_DELETED ->
+          add(
+              Level.ERROR,
+              "topics that were deleted or cut short here: " + names,
+              "the mirror does not copy their messages again",
+              startAgain());
+      case MORE_PARTITIONS ->
+          warn(
+              "topics with more partitions than in the source: " + names,
+              "after a fail-over, keys would go to other partitions",
+              "Give the topic as many partitions in the source.");
+      case SHORTER_RETENTION ->
+          warn(
+              "topics with a shorter retention than in the source: " + names,
+              "messages go here while the source still has them",
+              "Set their retention and cleanup in kafka.topics.");
+      case MESSAGES_LOST ->
+          warn(
+              "messages that retention deleted in the source before they were copied: " + names,
+              "this cluster lacks them",
+              "Keep them there for longer than the mirror can be down.");
+      case GROUP_UNKNOWN ->
+          warn(
+              "groups without a position in the source's selected topics: " + names,
+              "nothing is copied under these names",
+              "Check the names, and the rights of the mirror's user.");
+      case GROUP_MISSING ->
+          warn(
+              "groups that have not arrived: " + names,
+              "if the source is lost now, they have no position here",
+              "Wait 20 s. A group that is far behind arrives when it has read on; a planned fail-over does not need that.");
+    }
+  }
+
+  private String startAgain() {
+    return "Run 'groundwork remove --mirror "
+        + mirror.name()
+        + "', delete the copied topics here, and run install.";
+  }
+
+  private void compareRights() {
+    Inventory source = mirror.listed().source().orElse(null);
+    List<KafkaRight> rights;
+    if (source != null) {
+      rights = SourceRights.listed(source, mirror.listed().settings().from().user());
+    } else {
+      Answer answer =
+          nodeQueries.ask(
+              mirror.host(),
+              new MirrorQuery.ReadRights(
+                  mirror.route().source(), mirror.selection(), Mirror.MILLIS));
+      if (!(answer instanceof MirrorAnswer.Rights read)) {
+        warn(
+            "the users and rights of the source cannot be compared",
+            MirrorAnswer.whyNot(answer),
+            "Allow the mirror's user to describe the cluster there, or compare them yourself.");
+        return;
+      }
+      rights = read.all();
+    }
+    List<String> missing =
+        SourceRights.missing(rights, mirror.selection(), mirror.listed().inventory());
+    if (!missing.isEmpty()) {
+      warn(
+          "users and rights that are missing here: " + NameSample.of(missing),
+          "these clients could not work after a fail-over",
+          "Add them to security.users.");
+    }
+  }
+
+  private void warn(String seen, String why, String next) {
+    add(Level.WARNING, seen, why, next);
+  }
+
+  private void add(Level level, String seen, String why, String next) {
+    found.add(new Finding(null, "mirror " + mirror.name(), level, seen, why, next, false));
+  }
+}

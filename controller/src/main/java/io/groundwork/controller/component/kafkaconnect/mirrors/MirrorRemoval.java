@@ -1,0 +1,132 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.connectors.ClusterConnectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorRemoval;
+import io.groundwork.controller.report.Refusal;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cluster has of one mirror, and the steps that delete it. The record goes first after the
+ * stop: from then on, install refuses to copy into the topics again.
+ *
+ * @param stored null if the cluster has no record of it
+ * @param connectors those that exist
+ * @param topics those of MirrorMaker's own that exist
+ */
+public record MirrorRemoval(
+    Workers workers,
+    MirrorSelection selection,
+    @Nullable MirrorRecord stored,
+    List<String> connectors,
+    List<String> topics) {
+  /** Reads it. The inventory need not list the mirror any more. */
+  public static MirrorRemoval read(Workers workers, String name, NodeQueries nodeQueries)
+      throws IOException {
+    NamePatterns none = new NamePatterns(List.of());
+    MirrorSelection selection = new MirrorSelection(name, none, none, "");
+    Brokers brokers = workers.brokers();
+    Answer answer =
+        nodeQueries.ask(
+            brokers.queryHost(),
+            new MirrorQuery.ReadTarget(
+                ClusterLogin.ofMember(brokers.servers()), selection, Mirror.MILLIS));
+    MirrorRecord stored =
+        MirrorAnswer.require(answer, MirrorAnswer.Target.class).mirrors().get(name);
+    Set<String> connectors = ClusterConnectors.read(workers, nodeQueries).byName().keySet();
+    Set<String> topics =
+        ClusterTopics.reader(brokers, nodeQueries)
+            .locate(List.of(selection.pairsTopic(), selection.checkpointsTopic()))
+            .byName()
+            .keySet();
+    return new MirrorRemoval(
+        workers,
+        selection,
+        stored,
+        Stream.of(selection.messagesConnector(), selection.groupsConnector())
+            .filter(connectors::contains)
+            .toList(),
+        topics.stream().sorted().toList());
+  }
+
+  /** Returns why a topic must not be deleted; null if no mirror of the inventory needs it. */
+  public static @Nullable Refusal deletionBlockedBy(Inventory inventory, String topic) {
+    for (ListedMirror mirror : ListedMirror.all(inventory)) {
+      MirrorSelection selection = mirror.selection();
+      if (List.of(MirrorRecord.TOPIC, selection.pairsTopic(), selection.checkpointsTopic())
+          .contains(topic)) {
+        return new Refusal(
+            "topic " + topic + " not deleted",
+            "the mirror " + mirror.name() + " keeps its state in it",
+            "To give the mirror up, run 'groundwork remove --mirror " + mirror.name() + "'.");
+      }
+    }
+    return null;
+  }
+
+  public boolean isEmpty() {
+    return stored == null && connectors.isEmpty() && topics.isEmpty();
+  }
+
+  /** Returns the phases that delete it, with the secrets of its connectors. */
+  public List<Phase> phases(NodeQueries nodeQueries) throws IOException {
+    Brokers brokers = workers.brokers();
+    ClusterConnectors cluster = ClusterConnectors.read(workers, nodeQueries);
+    List<Step> steps = new ArrayList<>(ConnectorRetirement.of(workers, selection));
+    if (stored != null) {
+      steps.add(MirrorStep.store("record deleted", brokers, selection.name(), null));
+    }
+    for (String connector : connectors) {
+      // A new mirror of this name would continue at these positions.
+      steps.add(
+          new MirrorStep(
+              "positions of " + connector + " deleted",
+              cluster.host(),
+              new ConnectQuery.DeleteOffsets(cluster.port(), connector, Mirror.MILLIS)));
+      steps.add(
+          new MirrorStep(
+              connector + " deleted",
+              cluster.host(),
+              new ConnectQuery.Delete(cluster.port(), connector, Mirror.MILLIS)));
+    }
+    List<Phase> phases =
+        new ArrayList<>(List.of(new Phase(Worker.NAME, "Remove", Map.of()).withSteps(steps)));
+    for (String connector : List.of(selection.messagesConnector(), selection.groupsConnector())) {
+      phases.add(new ConnectorRemoval(workers, connector).secrets(nodeQueries));
+    }
+    phases.add(
+        new Phase(Worker.NAME, "Remove", Map.of())
+            .withSteps(
+                topics.stream()
+                    .<Step>map(
+                        topic ->
+                            new MirrorStep(
+                                topic + " deleted",
+                                brokers.queryHost(),
+                                new TopicQuery.Delete(brokers.servers(), topic, Mirror.MILLIS)))
+                    .toList()));
+    return phases;
+  }
+}

@@ -1,0 +1,16 @@
+package io.groundwork.controller.component.metrics;
+
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+
+/** A component with alerts whose limits are settings of the inventory. */
+public interface InventoryAlerts {
+  /**
+   * A rule for Prometheus. It fires after a minute, and is critical.
+   *
+   * @param query {@code $c} stands for the selection of the cluster
+   */
+  record Alert(String name, String query, String summary, String action) {}
+
+  List<Alert> alerts(Inventory inventory);
+}

@@ -1,0 +1,216 @@
+package io.groundwork.controller.command.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.agent.mirror.GroupPosition.Basis;
+import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
+import io.groundwork.controller.engine.FakeSession;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.fixture.FactsBuilder;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.InvalidInputException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FailoverOperationTest {
+  private static final Answer DOWN = new Answer.Failure("it is down", true);
+  private static final List<String> STOP =
+      List.of("StoreRecord", "Put", "SetState", "Put", "SetState");
+
+  private MirrorClusters clusters;
+  private String output = "";
+
+  @BeforeEach
+  void install(@TempDir Path folder) {
+    clusters = new MirrorClusters(folder);
+  }
+
+  private int run(Operation operation) {
+    RunScenario scenario = new RunScenario(clusters.standby);
+    scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
+    FakeSession old = new FakeSession("old1", scenario.journal);
+    old.facts = new FactsBuilder("old1", "10.78.0.11");
+    scenario.nodes.put("old1", old);
+    scenario.nodes.values().forEach(node -> node.answers = clusters::answer);
+    scenario.run(operation);
+    output = scenario.events.toString();
+    return scenario.exit();
+  }
+
+  private int failOver(Kind kind) {
+    return run(new FailoverOperation("prod", kind, false, UserConsent.GIVEN));
+  }
+
+  @Test
+  void aPlannedFailoverBlocksTheSourceFirstAndSetsTheGroupsAfterTheStop() {
+    clusters.encryptSource();
+
+    assertThat(failOver(Kind.PLANNED)).as(output).isZero();
+
+    assertThat(clusters.changes)
+        .startsWith("SetBlock")
+        .containsSequence(STOP)
+        .endsWith("SetPositions", "StoreRecord");
+    assertThat(clusters.blocks).singleElement().asString().endsWith(".prod.19700101-000000");
+    assertThat(clusters.workers.present.values())
+        .allMatch(each -> each.isRetired() && "false".equals(each.settings().get("enabled")));
+    assertThat(output)
+        .contains(
+            "group orders-shop continues at exactly its next unread message", "10.77.0.11:9092");
+  }
+
+  @Test
+  void aSecondRunLeavesTheGroupsAlone() {
+    assertThat(failOver(Kind.PLANNED)).isZero();
+    clusters.changes.clear();
+
+    assertThat(failOver(Kind.PLANNED)).isZero();
+    assertThat(clusters.changes).isEmpty();
+  }
+
+  static Stream<Object[]> obstacles() {
+    NameSample orders = NameSample.of(List.of("orders"));
+    return Stream.of(
+        new Object[] {
+          MirrorQuery.WatchClients.class,
+          new MirrorAnswer.Clients(
+              orders, NameSample.of(List.of("orders-shop")), NameSample.NONE, ""),
+          "stop the producers of orders; stop the consumers of the groups orders-shop"
+        },
+        new Object[] {
+          MirrorQuery.ReadBacklog.class,
+          new MirrorAnswer.Backlog(5, 1, orders),
+          "5 messages left in orders"
+        },
+        new Object[] {
+          MirrorQuery.Translate.class,
+          MirrorClusters.positions(0, Basis.INCOMPLETE),
+          "have not read: orders-shop in orders-0"
+        },
+        new Object[] {MirrorQuery.Translate.class, DOWN, "it is down"},
+        new Object[] {MirrorQuery.StoreRecord.class, DOWN, "it is down"});
+  }
+
+  @ParameterizedTest
+  @MethodSource("obstacles")
+  void anErrorBeforeTheMirrorStopsLiftsTheBlock(Class<?> query, Answer answer, String named) {
+    clusters.encryptSource();
+    clusters.answers.put(query, answer);
+
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+
+    assertThat(output).contains(named);
+    assertThat(clusters.changes).containsExactly("SetBlock", "LiftBlock");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        ConnectQuery.Put.class,
+        ConnectQuery.SetState.class,
+        MirrorQuery.SetPositions.class,
+        MirrorQuery.CheckPositions.class
+      })
+  void afterALaterErrorTheBlockStaysAndTheNextRunContinues(Class<?> query) {
+    clusters.encryptSource();
+    clusters.answers.put(query, DOWN);
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+    assertThat(run(new RemoveMirrorOperation("prod", false, UserConsent.GIVEN)))
+        .as("a removal meanwhile")
+        .isEqualTo(3);
+    clusters.answers.clear();
+
+    assertThat(failOver(Kind.PLANNED)).as(output).isZero();
+
+    assertThat(clusters.blocks).hasSize(1);
+    assertThat(clusters.committed).isNotEmpty();
+    assertThat(Objects.requireNonNull(clusters.stored).text()).contains("failover.complete=true");
+  }
+
+  @Test
+  void neitherARehearsalNorARefusedQuestionChangesAnything() {
+    clusters.encryptSource();
+
+    assertThat(run(new FailoverOperation("prod", Kind.PLANNED, true, UserConsent.GIVEN)))
+        .isEqualTo(2);
+    assertThat(output)
+        .contains(
+            "repeats 0 messages; if the source were lost, it continues at its last checkpoint, and repeats at most 1,234 messages");
+    assertThat(run(new FailoverOperation("prod", Kind.PLANNED, false, question -> false)))
+        .isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+  }
+
+  @Test
+  void goneIsRefusedUnlessTheSourceIsSilent() {
+    assertThat(failOver(Kind.GONE)).isEqualTo(3);
+    clusters.answers.put(
+        MirrorQuery.ReadSource.class, new Answer.Failure("it refuses the login", true));
+    assertThat(failOver(Kind.GONE)).isEqualTo(3);
+    clusters.answers.put(
+        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+
+    assertThat(failOver(Kind.GONE)).isZero();
+    assertThat(output)
+        .contains(
+            "the last copied message is from 1970-01-01T00:00:01Z",
+            "repeats at most 1,234 messages");
+  }
+
+  @Test
+  void aSourceTopicThatWasCreatedAgainForbidsAPlannedFailover() {
+    MirrorAnswer.Backlog none = new MirrorAnswer.Backlog(0, 0, NameSample.NONE);
+    clusters.answers.put(
+        MirrorQuery.Compare.class,
+        new MirrorAnswer.Readiness(
+            1,
+            1,
+            none,
+            Map.of(MirrorAnswer.Flaw.TOPIC_RECREATED, NameSample.of(List.of("orders")))));
+
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+  }
+
+  @Test
+  void aRemovalDeletesTheRecordBeforeThePositionsSoThatNoInstallCopiesAgain() {
+    assertThat(run(new RemoveMirrorOperation("prod", true, UserConsent.GIVEN))).isEqualTo(2);
+    assertThat(clusters.changes).isEmpty();
+
+    assertThat(run(new RemoveMirrorOperation("prod", false, UserConsent.GIVEN)))
+        .as(output)
+        .isZero();
+    assertThat(clusters.changes)
+        .endsWith("SetState", "StoreRecord", "DeleteOffsets", "Delete", "DeleteOffsets", "Delete");
+    assertThat(output).contains("the inventory lists the mirror prod");
+  }
+
+  @Test
+  void anUnknownMirrorIsBadInput() {
+    assertThatThrownBy(
+            () -> run(new FailoverOperation("prd", Kind.PLANNED, true, UserConsent.GIVEN)))
+        .isInstanceOfSatisfying(
+            InvalidInputException.class,
+            e -> assertThat(e.failure().nextStep()).isEqualTo("The inventory has: prod."));
+  }
+}

@@ -1,0 +1,178 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.GroupPosition;
+import io.groundwork.agent.mirror.GroupPosition.Basis;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.NamePatterns;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.TopicAnswer;
+import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster;
+import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A standby with two workers and the mirror prod, and its source on the host old1, as the probes
+ * answer.
+ */
+public final class MirrorClusters implements NodeQueries {
+  public static final String PROD = "/components/kafka-connect/mirrors/prod";
+  public static final String MESSAGES = "mirror-prod-messages";
+  private static final MirrorAnswer.Backlog NOTHING =
+      new MirrorAnswer.Backlog(0, 0, NameSample.NONE);
+
+  public final ConnectorCluster workers = new ConnectorCluster();
+  public final PlanContextBuilder standby = workers.hosts;
+  public final HostsYaml source = HostsYaml.read(Path.of("../inventory/examples/standalone.yaml"));
+
+  /** The requests that have changed something, by the names of their types. */
+  public final List<String> changes = new CopyOnWriteArrayList<>();
+
+  /** Answers that replace the usual ones, by the type of the query. */
+  public final Map<Class<?>, Answer> answers = new ConcurrentHashMap<>();
+
+  public final Set<String> blocks = ConcurrentHashMap.newKeySet();
+  public final List<GroupPosition> committed = new CopyOnWriteArrayList<>();
+  public volatile @Nullable MirrorRecord stored =
+      new MirrorRecord(
+          "prod",
+          0,
+          new MirrorRecord.Origin("source-id", "10.78.0.11:9092"),
+          "",
+          new NamePatterns(List.of("orders")),
+          Map.of(),
+          null);
+
+  private final Path folder;
+
+  public MirrorClusters(Path folder) {
+    this.folder = folder;
+    source
+        .set("/cluster", "old")
+        .set(
+            "/hosts",
+            "{old1: {address: 10.78.0.11, roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}}");
+    standby
+        .remove(ConnectorCluster.SHOP)
+        .set(
+            PROD,
+            "{from: {inventory: '"
+                + save("old", source)
+                + "'}, topics: [orders], groups: [orders-*]}");
+    standby.facts("node1").listener(9092, Broker.UNIT);
+    workers.runs(MESSAGES, Map.of(), ConnectorCluster.RUNNING);
+    workers.runs("mirror-prod-groups", Map.of(), ConnectorCluster.RUNNING);
+  }
+
+  /** Writes an inventory, and returns its path. */
+  public Path save(String name, HostsYaml inventory) {
+    try {
+      return Files.write(folder.resolve(name + ".yaml"), Files.readAllBytes(inventory.write()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Gives the source an authority, the mirror's user, and the user shop. */
+  public void encryptSource() {
+    String security =
+        """
+        {encryption: required, authority: '%s', users: {
+          mirror: {topics: {orders: [read, describe_configs]}, groups: [orders-*]},
+          shop: {topics: {ord*: [read, write]}, groups: [orders-shop]}}}"""
+            .formatted(folder.resolve("old-authority"));
+    var unused =
+        PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
+    save("old", source.set("/components/security", security));
+    standby.set(PROD + "/from/user", "mirror");
+  }
+
+  Mirror mirror() {
+    return Mirror.all(standby.inventory(), Workers.of(standby.planContext()).orElseThrow()).get(0);
+  }
+
+  public static MirrorAnswer.Positions positions(long repeats, Basis basis) {
+    return new MirrorAnswer.Positions(
+        List.of(new GroupPosition("orders-shop", "orders", 0, 42, "", repeats, basis)), null);
+  }
+
+  @Override
+  public Answer ask(String host, NodeQuery.ReadOnly query) {
+    return answer(query);
+  }
+
+  public Answer answer(NodeQuery query) {
+    Answer given = answers.get(query.getClass());
+    if (given != null) {
+      return given;
+    } else if (query instanceof NodeQuery.ReadOnly) {
+      return read(query);
+    }
+    changes.add(query.getClass().getSimpleName());
+    if (query instanceof MirrorQuery.StoreRecord store) {
+      stored = store.stored();
+    } else if (query instanceof MirrorQuery.SetBlock block) {
+      blocks.add(block.name());
+    } else if (query instanceof MirrorQuery.LiftBlock block) {
+      blocks.remove(block.name());
+    } else if (query instanceof MirrorQuery.SetPositions set) {
+      committed.addAll(set.positions());
+    } else if (query instanceof ConnectQuery.Put put) {
+      workers.runs(put.name(), put.settings());
+    } else if (query instanceof ConnectQuery.SetState set) {
+      var state = new ConnectorState.Instance(set.state().state(), null, null);
+      workers.present.computeIfPresent(
+          set.name(),
+          (name, before) -> new ConnectorState("source", before.settings(), state, List.of()));
+    } else if (query instanceof ConnectQuery.Delete delete) {
+      workers.present.remove(delete.name());
+    }
+    return new Answer.Text("done");
+  }
+
+  private Answer read(NodeQuery query) {
+    MirrorRecord present = stored;
+    if (query instanceof MirrorQuery.ReadTarget) {
+      return new MirrorAnswer.Target(
+          "target-id", present == null ? Map.of() : Map.of("prod", present), NameSample.NONE);
+    } else if (query instanceof MirrorQuery.ReadSource) {
+      return new MirrorAnswer.Source("source-id", Map.of(), List.of());
+    } else if (query instanceof MirrorQuery.Compare) {
+      return new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
+    } else if (query instanceof MirrorQuery.ReadBacklog) {
+      return NOTHING;
+    } else if (query instanceof MirrorQuery.WatchClients) {
+      return new MirrorAnswer.Clients(NameSample.NONE, NameSample.NONE, NameSample.NONE, "same");
+    } else if (query instanceof MirrorQuery.Translate) {
+      return positions(0, Basis.COMPARED);
+    } else if (query instanceof MirrorQuery.ReadCheckpoints) {
+      return positions(1234, Basis.CHECKPOINT);
+    } else if (query instanceof MirrorQuery.ReadCopies) {
+      return new MirrorAnswer.Copies(1000L, NameSample.NONE);
+    } else if (query instanceof MirrorQuery.CheckPositions) {
+      return new Answer.Text("read back");
+    } else if (query instanceof TopicQuery.Describe) {
+      return new TopicAnswer.Topics(List.of(0), Map.of(), List.of());
+    }
+    return workers.answer(query);
+  }
+}

@@ -1,0 +1,124 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.resource.KafkaConnector;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MirrorReadinessTest {
+  private MirrorClusters clusters;
+
+  @BeforeEach
+  void install(@TempDir Path folder) {
+    clusters = new MirrorClusters(folder);
+  }
+
+  private List<String> findings() {
+    return new MirrorReadiness(clusters.mirror(), clusters)
+        .findings().stream().map(each -> each.level() + " " + each.seen()).toList();
+  }
+
+  private List<String> edits() {
+    Findings findings = new Findings();
+    new MirrorEdits(clusters.mirror(), clusters, findings).check();
+    return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60000, PASS", "60001, ERROR"})
+  void theLagIsAnErrorBeyondMaxLag(long millis, String level) {
+    MirrorAnswer.Backlog backlog =
+        new MirrorAnswer.Backlog(1500, millis, NameSample.of(List.of("orders")));
+    clusters.answers.put(
+        MirrorQuery.Compare.class, new MirrorAnswer.Readiness(1, 2, backlog, Map.of()));
+
+    assertThat(findings())
+        .containsExactly(level + " 1,500 messages and 60 s behind, with 1 topic and 2 groups");
+  }
+
+  @Test
+  void missingUsersAndRightsAreNamedAsTheStandbyNeedsThem() {
+    clusters.encryptSource();
+    assertThat(findings()).contains("WARNING users and rights that are missing here: user shop");
+
+    MirrorSelection prefixed =
+        new MirrorSelection(
+            "prod", new NamePatterns(List.of("orders")), new NamePatterns(List.of("*")), "prod.");
+    clusters.standby.set(
+        "/components/security",
+        "{encryption: required, users: {shop: {topics: {prod.*: [read], orders: [write]}}}}");
+    assertThat(
+            SourceRights.missing(
+                SourceRights.listed(clusters.source.load(), "mirror"),
+                prefixed,
+                clusters.standby.inventory()))
+        .containsExactly("shop may WRITE topic prod.orders", "shop may READ group orders-shop");
+  }
+
+  @Test
+  void aSourceThatIsAwayFailsTheVerificationButBlocksOnlyANewMirror() {
+    clusters.answers.put(
+        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+
+    assertThat(findings()).containsExactly("ERROR the source cannot be read");
+    assertThat(edits()).containsExactly("WARNING mirror prod: c1 cannot read the source");
+    clusters.stored = null;
+    assertThat(edits()).containsExactly("ERROR mirror prod: c1 cannot read the source");
+  }
+
+  @Test
+  void afterAFailoverNoConnectorIsCreatedAgain() {
+    clusters.stored =
+        Objects.requireNonNull(clusters.stored)
+            .with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 0, true));
+    assertThat(edits()).isEmpty();
+
+    clusters.workers.present.remove(MirrorClusters.MESSAGES);
+    assertThat(edits())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR mirror prod: it has failed over");
+  }
+
+  @Test
+  void theConnectorsCopyOnlyCommittedMessagesAndKeepTheSourcesPasswordOutOfConnect() {
+    clusters.encryptSource();
+
+    Map<String, String> settings =
+        clusters.standby.resources(Worker.NAME, "c1").stream()
+            .flatMap(
+                each ->
+                    each instanceof KafkaConnector connector
+                            && connector.name().equals(MirrorClusters.MESSAGES)
+                        ? Stream.of(connector)
+                        : Stream.of())
+            .findFirst()
+            .orElseThrow()
+            .settings();
+
+    assertThat(settings)
+        .containsEntry("source.consumer.isolation.level", "read_committed")
+        .containsEntry("source.cluster.bootstrap.servers", "10.78.0.11:9094")
+        .containsEntry("offset-syncs.topic.location", "target");
+    assertThat(settings.get("source.cluster.sasl.jaas.config")).startsWith("${file:");
+    assertThat(settings.get("source.cluster.ssl.truststore.certificates"))
+        .startsWith("-----BEGIN CERTIFICATE-----");
+  }
+}

@@ -1,0 +1,125 @@
+package io.groundwork.controller.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.controller.fixture.HostsYaml;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A fail-over between clusters with different authorities, with the block of writes, and the way
+ * back.
+ */
+@Tag(Suite.MIRROR)
+@OnLab
+class EncryptedMirrorIT {
+  private static final String USERS = "/components/security/users";
+  private static final String SHOP = "{topics: {orders: [read, write]}, groups: [orders-*]}";
+  private static final String READER =
+      "topics: {orders: [read, describe_configs]}, groups: [orders-*]";
+
+  private final Lab lab;
+  private final MirrorSites sites;
+
+  EncryptedMirrorIT(Lab lab, @TempDir Path folder) {
+    this.lab = lab;
+    sites = new MirrorSites(lab, folder);
+  }
+
+  @Test
+  void theSourceIsBlockedUntilItsInventorySaysOtherwise()
+      throws ExecutionException, IOException, InterruptedException {
+    lab.markDirty();
+    for (HostsYaml site : List.of(sites.prod, sites.standby)) {
+      site.set(
+          "/components/security",
+          "{encryption: required, other_users: remove, users: {admin: {administrator: true}}}");
+    }
+    sites
+        .prod
+        .set(USERS + "/shop", SHOP)
+        .set(USERS + "/mirror", "{login: certificate, " + READER + "}");
+    sites.standby.set("/components/kafka/topics/orders", "{partitions: 2, retention: 1d}");
+    sites.installBoth();
+    NumberedTopics source = sites.client(sites.prod, "admin");
+    NumberedTopics target = sites.client(sites.standby, "admin");
+    MirrorOrders.write(source);
+
+    installMirror();
+    giveUp(source);
+    CommandOutput failover = sites.run(sites.standby, "failover", "prod", "--yes").expectExit(0);
+    MirrorOrders.assertReadOnce(source, target, failover);
+    String block = keepTheBlock(source);
+    goBack(source, block);
+  }
+
+  private void installMirror() {
+    sites.standby.set(
+        MirrorSites.MIRRORS + "/prod",
+        "{from: {inventory: prod.yaml, user: mirror}, topics: [orders], groups: [orders-*]}");
+
+    assertThat(sites.run(sites.standby, "install").expectExit(0).out())
+        .doesNotContain("PRIVATE KEY");
+
+    assertThat(sites.run(sites.standby, "verify").expectExit(0).out())
+        .contains(
+            "0 messages and 0 s behind", "missing here: user shop", "orders (1d instead of 7d)");
+  }
+
+  /** A consumer keeps the fail-over waiting, and Ctrl-C ends it before the mirror stops. */
+  private void giveUp(NumberedTopics source) throws ExecutionException, InterruptedException {
+    try (var unused = source.join("orders-far", MirrorOrders.TOPIC)) {
+      RunningCommand waiting = sites.start(sites.standby, "failover", "prod", "--yes");
+      waiting.awaitOutput(Pattern.compile("stop the consumers of the groups orders-far"));
+      assertDenied(source);
+      waiting.interrupt();
+      assertThat(waiting.await(MirrorSites.LONGEST).expectExit(130).out())
+          .contains("the block is lifted");
+    }
+    source.writeInTransactions(MirrorOrders.TOPIC, 100);
+  }
+
+  private static void assertDenied(NumberedTopics source) {
+    assertThatThrownBy(() -> source.write(MirrorOrders.TOPIC, 1, Duration.ZERO))
+        .hasRootCauseInstanceOf(TopicAuthorizationException.class);
+  }
+
+  private String keepTheBlock(NumberedTopics source) {
+    assertThat(sites.run(sites.prod, "install").expectExit(0).changedResources()).isEmpty();
+    assertDenied(source);
+    Matcher block =
+        Pattern.compile("the block (\\S+) denies writing to orders")
+            .matcher(sites.run(sites.prod, "status").expectExit(0).out());
+    assertThat(block.find()).isTrue();
+    return block.group(1);
+  }
+
+  private void goBack(NumberedTopics source, String block) {
+    sites.standby.remove(MirrorSites.MIRRORS).set(USERS + "/mirror", "{" + READER + "}");
+    sites.run(sites.standby, "remove", "--mirror", "prod", "--yes").expectExit(0);
+    sites.run(sites.standby, "install").expectExit(0);
+    sites.addWorker(sites.prod);
+    sites.prod.set(
+        MirrorSites.MIRRORS + "/back",
+        "{from: {inventory: standby.yaml, user: mirror}, topics: [orders], groups: [orders-*]}");
+
+    assertThat(sites.run(sites.prod, "install").expectExit(3).out())
+        .contains("messages of its own in orders", "add " + block + " to security.unblock");
+
+    sites.run(sites.prod, "remove", "--topic", MirrorOrders.TOPIC, "--yes").expectExit(0);
+    sites.prod.set("/components/security/unblock", "[" + block + "]");
+    sites.run(sites.prod, "install").expectExit(0);
+    MirrorOrders.assertReadOnce(
+        source, source, sites.run(sites.prod, "failover", "back", "--yes").expectExit(0));
+  }
+}

@@ -1,0 +1,142 @@
+package io.groundwork.controller.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.fixture.HostsYaml;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Two clusters on one lab: prod on node1, and standby with a worker on node2. */
+final class MirrorSites {
+  static final String MIRRORS = "/components/kafka-connect/mirrors";
+  static final Duration LONGEST = Duration.ofMinutes(8);
+
+  final HostsYaml prod;
+  final HostsYaml standby;
+  private final Path folder;
+  private final String workers;
+
+  MirrorSites(Lab lab, Path folder) {
+    this.folder = folder;
+    String older = Lab.sources().resolve("vagrant/tarballs/older").toString();
+    String archive =
+        RunningCommand.start(Map.of(), List.of(older, "connect", "4.3.1"))
+            .await(LONGEST)
+            .expectExit(0)
+            .text();
+    workers =
+        "{version: 4.3.1, archive: '"
+            + archive
+            + "', heap: 256m, jvm_options: ['-XX:TieredStopAtLevel=1'], properties: {plugin.discovery: service_load}}";
+    prod = site(lab, "prod", "node1");
+    standby = site(lab, "standby", "node2");
+    addWorker(standby);
+  }
+
+  private static HostsYaml site(Lab lab, String cluster, String node) {
+    HostsYaml inventory = lab.kafka4Inventory();
+    String address = inventory.get("/hosts/" + node + "/address");
+    return inventory
+        .set("/cluster", cluster)
+        .set("/components/kafka/properties/transaction.state.log.num.partitions", "1")
+        .set("/components/kafka/properties/group.initial.rebalance.delay.ms", "0")
+        .set(
+            "/hosts",
+            "{"
+                + node
+                + ": {address: '"
+                + address
+                + "', roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}}");
+  }
+
+  void addWorker(HostsYaml site) {
+    site.set("/components/kafka-connect", workers)
+        .set(
+            "/hosts/" + site.hosts().get(0) + "/roles", "[kafka, kafka-controller, kafka-connect]");
+  }
+
+  static String address(HostsYaml site) {
+    return site.get("/hosts/" + site.hosts().get(0) + "/address");
+  }
+
+  /**
+   * Starts a command with JSON output. Both inventories lie in one folder, named after their
+   * clusters.
+   */
+  RunningCommand start(HostsYaml site, String... arguments) {
+    try {
+      for (HostsYaml each : List.of(prod, standby)) {
+        Path next = Files.copy(each.write(), folder.resolve("next"));
+        Files.move(next, file(each), StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Groundwork.start(
+        Stream.concat(
+                Stream.of(arguments), Stream.of("-i", file(site).toString(), "--output", "json"))
+            .toArray(String[]::new));
+  }
+
+  private Path file(HostsYaml site) {
+    return folder.resolve(site.get("/cluster") + ".yaml");
+  }
+
+  CommandOutput run(HostsYaml site, String... arguments) {
+    return start(site, arguments).await(LONGEST);
+  }
+
+  void installBoth() {
+    RunningCommand first = start(prod, "install");
+    run(standby, "install").expectExit(0);
+    first.await(LONGEST).expectExit(0);
+  }
+
+  /**
+   * Runs status until its output passes a test, because MirrorMaker looks for news only now and
+   * then.
+   */
+  CommandOutput awaitStatus(Predicate<String> test) {
+    Instant end = Instant.now().plus(Duration.ofMinutes(2));
+    while (true) {
+      CommandOutput status = run(standby, "status");
+      if (test.test(status.out())) {
+        return status;
+      }
+      assertThat(Instant.now()).as(status.toString()).isBefore(end);
+    }
+  }
+
+  /** Returns a client with the files that {@code groundwork client} writes for a user. */
+  NumberedTopics client(HostsYaml site, String user) throws IOException {
+    Path files = folder.resolve(site.get("/cluster") + "-" + user);
+    run(site, "client", user, "-o", files.toString()).expectExit(0);
+    return new NumberedTopics(ClientSettings.read(files));
+  }
+
+  /** Returns the most repeats that a fail-over has announced for a group. */
+  static int announced(CommandOutput failover, String group) {
+    Matcher number =
+        Pattern.compile(
+                "group " + Pattern.quote(group) + " [^\"]*?repeats (?:at most )?([0-9,]+) message")
+            .matcher(failover.out());
+    assertThat(number.find()).as(failover.toString()).isTrue();
+    return Integer.parseInt(number.group(1).replace(",", ""));
+  }
+
+  /** Returns what the JSON output has once a gate or step has passed. */
+  static Pattern passed(String gate) {
+    return Pattern.compile(Pattern.quote("\"gate\":\"" + gate + "\",\"verdict\":\"pass\""));
+  }
+}
