@@ -62,22 +62,6 @@ groups:
           summary: "${alert.summary()}"
           action: "${alert.action()}"
       @endfor
-@if(files.has("kafka-connect"))
-      - alert: ConnectTaskFailed
-        expr: 'sum by (cluster, connector) (kafka_connect_tasks{${c},state="failed"} or kafka_connect_connector{${c},state="failed"}) > 0'
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "connector {{ $labels.connector }} or a task of it has failed, and does not restart by itself"
-          action: "Run 'groundwork status' for the cause"
-      - alert: ConnectRebalancing
-        expr: 'kafka_connect_rebalancing{${c}} > 0'
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "the worker on {{ $labels.host }} has been sharing out tasks for 5 minutes"
-          action: "Run 'groundwork status', and read the worker's log"
-@endif
       - alert: ZooKeeperSlow
         # The number changes from moment to moment: a slow member answers many requests at once, then none.
         expr: 'avg_over_time(outstanding_requests{${c}}[5m]) > 100'

@@ -3,16 +3,13 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node.Staging;
 import io.groundwork.agent.resource.archive.EntryName;
 import io.groundwork.agent.resource.archive.TarEntries;
+import io.groundwork.agent.resource.archive.ZipEntries;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
@@ -25,7 +22,6 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 final class ArchiveUnpacker {
   private static final int BUFFER = 1 << 16;
   private static final int MOST_ENTRIES = 200_000;
-  private static final byte[] ZIP = {'P', 'K', 3, 4};
 
   /**
    * Maximum ratio of unpacked to packed size. Real program archives stay far below; decompression
@@ -81,8 +77,8 @@ final class ArchiveUnpacker {
 
   private void unpack(InputStream bytes) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(bytes, BUFFER);
-    if (isZip(buffered)) {
-      unpackZip(buffered);
+    if (ZipEntries.isZip(buffered)) {
+      unpackZip(new ZipEntries(buffered, mostBytes()));
       return;
     }
     InputStream plain = decompress(buffered);
@@ -95,36 +91,16 @@ final class ArchiveUnpacker {
     refuseGarbage(plain);
   }
 
-  private static boolean isZip(BufferedInputStream bytes) throws IOException {
-    bytes.mark(ZIP.length);
-    byte[] magic = bytes.readNBytes(ZIP.length);
-    bytes.reset();
-    return Arrays.equals(magic, ZIP);
-  }
-
-  /**
-   * A zip names sizes and modes only at its end, so bytes are counted, and no file is a program.
-   */
-  private void unpackZip(InputStream bytes) throws IOException {
-    ZipInputStream zip = new ZipInputStream(bytes);
-    InputStream content =
-        new FilterInputStream(zip) {
-          @Override
-          public int read(byte[] buffer, int offset, int length) throws IOException {
-            int count = super.read(buffer, offset, length);
-            addBytes(Math.max(0, count));
-            return count;
-          }
-        };
-    for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+  /** A zip names the modes only at its end, so no file becomes a program. */
+  private void unpackZip(ZipEntries zip) throws IOException {
+    for (ZipEntry entry = zip.next(); entry != null; entry = zip.next()) {
       addEntry();
       EntryName name = EntryName.of(entry.getName(), archive.strip());
       if (entry.isDirectory()) {
         tree.directory(name);
       } else {
-        tree.file(name, false, entry.getTime(), content);
+        tree.file(name, false, entry.getTime(), zip);
       }
-      content.transferTo(OutputStream.nullOutputStream());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +63,26 @@ class ArchiveTest {
     byte[] plain = Tarball.valid().plain();
     apply(machine.node(), archive(plain));
     assertThat(machine.at("/opt/tool/1.0/lib/a.jar")).hasContent("jar");
+  }
+
+  @Test
+  void aZipIsUnpackedLikeATarball() throws IOException {
+    apply(machine.node(), archive(Zips.of(Map.of("t/lib/a.jar", "jar".getBytes(UTF_8)))));
+
+    assertThat(machine.at("/opt/tool/1.0/lib/a.jar")).hasContent("jar");
+    assertThat(mode("/opt/tool/1.0/lib/a.jar")).isEqualTo("rw-r--r--");
+  }
+
+  @Test
+  void aZipCanNeitherLeaveItsDirectoryNorFillTheDisk() throws IOException {
+    byte[] leaving = Zips.of(Map.of("t/../../etc/evil", new byte[1]));
+    byte[] growing = Zips.of(Map.of("t/zeros", new byte[72 << 20]));
+
+    assertThatThrownBy(() -> apply(machine.node(), archive(leaving)))
+        .hasMessageContaining("points outside");
+    assertThatThrownBy(() -> apply(machine.node(), archive(growing)))
+        .hasMessageContaining("its content exceeds");
+    assertThat(machine.at("/opt/tool/1.0")).doesNotExist();
   }
 
   static Stream<Arguments> hostile() {

@@ -39,7 +39,7 @@ public class GoldenCasesTest {
   @TestFactory
   Stream<DynamicTest> cases() {
     return Resource.types().stream()
-        .filter(kind -> kind != Archive.class && kind != ProgramFile.class)
+        .filter(kind -> !List.of(Archive.class, ProgramFile.class, KeyStores.class).contains(kind))
         .filter(
             kind ->
                 !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))

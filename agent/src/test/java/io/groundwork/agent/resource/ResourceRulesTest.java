@@ -67,6 +67,7 @@ class ResourceRulesTest {
         new BinaryFile.Reverted("/etc/kafka/keytab"),
         new FileCopy("/etc/kafka/copy", "/etc/kafka/password", "kafka"),
         new FileCopy.Reverted("/etc/kafka/copy", "/etc/kafka/password"),
+        KeyStoresTest.stores("/etc/kafka"),
         archive(TARBALL),
         new Link("/opt/tool/current", "1.0"),
         new HostsFile(Map.of("10.77.0.11", List.of("node1"), "10.77.0.12", List.of("node2"))),

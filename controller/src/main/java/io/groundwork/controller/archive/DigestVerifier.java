@@ -75,6 +75,12 @@ final class DigestVerifier {
   }
 
   static InvalidInputException damaged(ArchiveSpec spec, String why) {
+    if (spec.content() == ArchiveInfo.Content.PLUGIN) {
+      return new InvalidInputException(
+          spec.shown(),
+          "the digest matches, but the file is not a complete tar.gz, zip or jar: " + why,
+          "Download it again, or set " + spec.setting() + " to a binary release of the plug-in.");
+    }
     return new InvalidInputException(
         spec.shown(),
         "the digest matches, but the file is not a complete .tar.gz archive: " + why,

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restart",
     description = {
-      "Restarts Kafka with its controllers, and ZooKeeper, one member at a time.",
+      "Restarts Kafka, its controllers, ZooKeeper and Connect, one member at a time.",
       "",
       "Restarts a member only while the others keep the cluster available, and the leader or"
           + " active controller last. Starts stopped services first. Changes no files."

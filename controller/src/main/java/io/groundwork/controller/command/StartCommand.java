@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "start",
     description = {
-      "Starts stopped ZooKeeper members and Kafka controllers, then stopped Kafka brokers.",
+      "Starts what is stopped: ZooKeeper and controllers, then brokers, then Connect.",
       "",
       "Verifies the clusters afterwards. Changes no files."
     },

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param location a path, file: or https: URL, as written. It may have a password: see {@link
  *     #shown}
  * @param host the host whose block specifies it; null if the cluster's block does
- * @param asIs whether the file is not a tarball of a release, such as a manifest
+ * @param content what the file is expected to be
  * @param download who downloads it, if it has a URL
  */
 public record ArchiveSpec(
@@ -33,7 +33,7 @@ public record ArchiveSpec(
     @Nullable String sha512,
     @Nullable String sha256,
     @Nullable String host,
-    boolean asIs,
+    ArchiveInfo.Content content,
     DownloadPlace download) {
 
   /** Describes a file that is sent from this machine. */
@@ -45,7 +45,15 @@ public record ArchiveSpec(
       @Nullable String sha256,
       @Nullable String host,
       boolean asIs) {
-    this(component, version, location, sha512, sha256, host, asIs, DownloadPlace.HERE);
+    this(
+        component,
+        version,
+        location,
+        sha512,
+        sha256,
+        host,
+        content(version, asIs),
+        DownloadPlace.HERE);
   }
 
   /** Describes a tarball, or a single program. */
@@ -61,7 +69,7 @@ public record ArchiveSpec(
 
   /** Returns the same file with the setting {@code download} that stands beside it. */
   public ArchiveSpec downloadedOn(DownloadPlace place) {
-    return new ArchiveSpec(component, version, location, sha512, sha256, host, asIs, place);
+    return new ArchiveSpec(component, version, location, sha512, sha256, host, content, place);
   }
 
   /**
@@ -113,17 +121,21 @@ public record ArchiveSpec(
     return new ArchiveUrl(shown(), login == null ? null : BasicLogin.parse(login));
   }
 
-  /** Returns what the file is expected to be. */
-  public ArchiveInfo.Content content() {
+  private static ArchiveInfo.Content content(@Nullable String version, boolean asIs) {
     if (asIs) {
       return ArchiveInfo.Content.OTHER_FILE;
     }
     return version == null ? ArchiveInfo.Content.UNVERSIONED_RELEASE : ArchiveInfo.Content.RELEASE;
   }
 
+  /** Checks whether the file is used as it is, such as a manifest. */
+  public boolean asIs() {
+    return content == ArchiveInfo.Content.OTHER_FILE;
+  }
+
   /** Returns the setting that names the file, for messages. */
   public String setting() {
-    return "components." + component + (asIs ? ".file" : ".archive");
+    return "components." + component + (asIs() ? ".file" : ".archive");
   }
 
   /**
@@ -149,6 +161,6 @@ public record ArchiveSpec(
 
   /** Returns the same file as a setting of the cluster. */
   public ArchiveSpec shared() {
-    return new ArchiveSpec(component, version, location, sha512, sha256, null, asIs, download);
+    return new ArchiveSpec(component, version, location, sha512, sha256, null, content, download);
   }
 }

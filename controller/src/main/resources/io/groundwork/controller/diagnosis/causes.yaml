@@ -178,7 +178,7 @@
 - name: kafka-setting
   pattern: 'org\.apache\.kafka\.common\.config\.ConfigException: (?<why>[^\n]+)'
   means: "Kafka rejected a setting: ${why}"
-  next: Correct it under kafka.properties, or kafka-controller.properties for a controller, then run Groundwork again.
+  next: Correct it under kafka.properties, kafka-controller.properties for a controller, or kafka-connect.properties for a worker, then run Groundwork again.
   lasts: true
 
 - name: kafka-listeners
@@ -228,6 +228,13 @@
   pattern: 'ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: (?<state>\w+)'
   means: "the broker could not connect to any ZooKeeper member in time (connection state: ${state})"
   next: Check the ensemble with 'groundwork verify --only zookeeper'. Then check the firewall between this host and the members' client port.
+
+# --- Kafka Connect ---
+
+- name: connect-without-kafka
+  pattern: 'ConnectException: Failed to connect to and describe Kafka cluster'
+  means: the worker reaches no broker, or the brokers refuse its login
+  next: Check the brokers with 'groundwork status', and the way to their port with 'groundwork check'. An install without --only and --limit creates the workers' account.
 
 # --- ZooKeeper ---
 

@@ -1,25 +1,22 @@
 package io.groundwork.agent.query.handler;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.resource.archive.PluginContents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
@@ -28,7 +25,6 @@ import java.util.zip.ZipFile;
  */
 final class PluginScanner {
   private static final String TOOL = "org.apache.kafka.tools.ConnectPluginPath";
-  private static final String MANIFESTS = "META-INF/services/org.apache.kafka.";
 
   private final CommandRunner commands;
   private final Map<List<String>, String> listings = new ConcurrentHashMap<>();
@@ -90,17 +86,21 @@ final class PluginScanner {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
-            // Only the log says why a class does not load. Each release reads one of the two.
-            "-Dlog4j2.configurationFile=" + home + "/config/tools-log4j2.yaml",
-            Files.exists(Path.of(home, "config/tools-log4j2.yaml"))
-                ? "-Dlog4j.shutdownHookEnabled=false"
-                : "-Dlog4j.configuration=file:" + home + "/config/tools-log4j.properties",
+            logging(home),
             "-cp",
             home + "/libs/*",
             TOOL,
             "list"));
     query.plugins().forEach(plugin -> command.addAll(List.of("--plugin-location", plugin)));
     return command;
+  }
+
+  /** Only the log says why a class does not load. Kafka 3 logs with log4j 1. */
+  private static String logging(String home) {
+    String kafka4 = home + "/config/tools-log4j2.yaml";
+    return Files.exists(Path.of(kafka4))
+        ? "-Dlog4j2.configurationFile=" + kafka4
+        : "-Dlog4j.configuration=file:" + home + "/config/tools-log4j.properties";
   }
 
   private static List<Path> jarsOfConnect(String home) throws IOException {
@@ -118,15 +118,7 @@ final class PluginScanner {
     Set<String> classes = new TreeSet<>();
     for (Path jar : jars) {
       try (ZipFile zip = new ZipFile(jar.toFile())) {
-        for (ZipEntry entry : Collections.list(zip.entries())) {
-          if (entry.getName().startsWith(MANIFESTS)) {
-            new String(zip.getInputStream(entry).readAllBytes(), UTF_8)
-                .lines()
-                .map(line -> line.replaceFirst("#.*", "").strip())
-                .filter(line -> !line.isEmpty())
-                .forEach(classes::add);
-          }
-        }
+        classes.addAll(PluginContents.declaredClasses(zip));
       }
     }
     return String.join("\n", classes);

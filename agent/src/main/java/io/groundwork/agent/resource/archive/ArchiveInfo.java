@@ -43,6 +43,12 @@ public record ArchiveInfo(
   /** Key in {@code release} of the version of the ZooKeeper in Kafka's tarball. */
   public static final String ZOOKEEPER = "zookeeper";
 
+  /** Key in {@code release} of a plug-in that is one jar, and is not unpacked. */
+  public static final String SINGLE_JAR = "single-jar";
+
+  /** Key in {@code release} of the Java that the declared classes of a plug-in need. */
+  public static final String NEEDED_JAVA = "needed-java";
+
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
   private static final int BUFFER = 1 << 16;
   private static final int LONGEST_RELEASE = 1 << 16;
@@ -61,7 +67,9 @@ public record ArchiveInfo(
     /** The same without a version, which is looked for in the release file of a JDK. */
     UNVERSIONED_RELEASE,
     /** Any other file, such as a jar, a manifest or an archive of images. */
-    OTHER_FILE
+    OTHER_FILE,
+    /** A plug-in of Kafka Connect. */
+    PLUGIN
   }
 
   /**
@@ -74,6 +82,7 @@ public record ArchiveInfo(
       case RELEASE -> ofRelease(file, false);
       case UNVERSIONED_RELEASE -> ofRelease(file, true);
       case OTHER_FILE -> ofOtherFile(file);
+      case PLUGIN -> PluginContents.read(file);
     };
   }
 

@@ -5,11 +5,13 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
+import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
+import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
 import io.groundwork.controller.component.shared.check.HeapCheck;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -66,6 +68,10 @@ record ConnectPreflight(PlanContext planContext, Findings findings) {
           release.product(),
           release.version());
       JavaVersionCheck.kafka(on(host, "java-version"), planContext, host, release.version());
+    }
+    HostJdk jdk = JavaVersionCheck.jdkOrNull(planContext, host);
+    if (jdk != null) {
+      PluginSet.of(planContext, worker).tooNewFor(jdk).forEach(on(host, "connect-plugins")::error);
     }
     checkExactlyOnce(worker);
   }

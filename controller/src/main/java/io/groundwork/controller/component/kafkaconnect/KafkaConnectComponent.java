@@ -40,6 +40,7 @@ import io.groundwork.controller.component.kafkaconnect.worker.WorkerPhases;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerRecovery;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkersCanStop;
 import io.groundwork.controller.component.metrics.InventoryAlerts;
+import io.groundwork.controller.component.metrics.InventoryAlerts.Alert;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.security.ServiceAccounts;
@@ -101,22 +102,13 @@ public final class KafkaConnectComponent
 
   @Override
   public List<Panel> panels() {
-    return List.of(
-        new Panel(
-            "Tasks of Kafka Connect",
-            "short",
-            "sum by (state) (kafka_connect_tasks{$c})",
-            "{{state}}"),
-        new Panel(
-            "Records through connectors",
-            "ops",
-            "sum by (connector) (rate(kafka_connect_records_total{$c}[5m]))",
-            "{{connector}}"));
+    return WorkerMetrics.PANELS;
   }
 
   @Override
   public List<Alert> alerts(Inventory inventory) {
-    return MirrorAlerts.of(inventory);
+    return Stream.concat(WorkerMetrics.ALERTS.stream(), MirrorAlerts.of(inventory).stream())
+        .toList();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
@@ -60,6 +61,8 @@ public final class LibrdkafkaConfig {
                 .forEach(users::add);
           }
         });
+    // The services that Groundwork installs are Java clients.
+    users.removeAll(ServiceAccounts.with(Map.of(), inventory).keySet());
     if (!users.isEmpty() && needsNewVersion(inventory)) {
       findings.add(
           Finding.warning(

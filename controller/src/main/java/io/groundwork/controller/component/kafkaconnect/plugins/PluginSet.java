@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.HexDigest;
@@ -20,7 +21,6 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param byName sorted
  * @param digests of the JDK, of Kafka, and of the plug-ins
+ * @param needsManifests whether the worker finds only classes that a manifest declares
  */
-public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
+public record PluginSet(
+    Map<String, ArchiveFile> byName, List<String> digests, boolean needsManifests) {
   private static final String HOME = "/opt/kafka-connect-plugins";
   private static final String PROPERTY = "groundwork.plugins";
   private static final int SHORT = 12;
@@ -52,7 +54,8 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
     digests.add(HostJdk.of(planContext, worker.host()).archive().digest());
     digests.add(planContext.archive(worker.release().archive().location()).digest());
     byName.values().forEach(file -> digests.add(file.digest()));
-    return new PluginSet(byName, digests);
+    String discovery = worker.settings().properties().get(Worker.DISCOVERY);
+    return new PluginSet(byName, digests, "service_load".equalsIgnoreCase(discovery));
   }
 
   /** Returns the archives that the host of a worker must receive. */
@@ -69,7 +72,8 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
                             each.getValue().sha512(),
                             each.getValue().sha256(),
                             host.name(),
-                            true)
+                            ArchiveInfo.Content.PLUGIN,
+                            DownloadPlace.HERE)
                         .downloadedOn(each.getValue().download(), inherited))
             .toList();
   }
@@ -96,9 +100,9 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
     return byName.isEmpty();
   }
 
-  /** Returns a text that changes with any of the digests. */
+  /** Returns a text that changes whenever the worker may find other classes. */
   String fingerprint() {
-    return shortened(HexDigest.sha256(String.join("\n", digests).getBytes(UTF_8)));
+    return shortened(HexDigest.sha256((digests + " " + needsManifests).getBytes(UTF_8)));
   }
 
   /** Returns the JVM option that records the fingerprint in the unit. Kafka ignores it. */
@@ -120,7 +124,7 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
    * each entry of plugin.path a class loader of its own.
    */
   String directory(String name) {
-    return parent(name) + "/plugin";
+    return parent(name) + "/" + name;
   }
 
   private static String shortened(String digest) {
@@ -135,16 +139,31 @@ public record PluginSet(Map<String, ArchiveFile> byName, List<String> digests) {
   }
 
   private static Resource resource(String directory, ArchiveFile file) {
-    return file.name().toLowerCase(Locale.ROOT).endsWith(".jar")
+    // Connect recognizes a jar by its name, which a URL need not have.
+    String name = file.name().replaceAll("[^\\w.+-]", "_");
+    return file.release().containsKey(ArchiveInfo.SINGLE_JAR) || name.endsWith(".jar")
         ? new ProgramFile(
             directory,
-            file.name().replaceAll("[^\\w.+-]", "_"),
+            name.endsWith(".jar") ? name : name + ".jar",
             false,
             file.name(),
             file.algorithm(),
             file.digest(),
             file.size())
         : new Archive(directory, file.name(), file.algorithm(), file.digest(), file.size(), 0);
+  }
+
+  /** Returns the plug-ins whose archives say that they need a newer Java. */
+  public List<Refusal> tooNewFor(HostJdk jdk) {
+    List<Refusal> refusals = new ArrayList<>();
+    byName.forEach(
+        (name, file) -> {
+          int needed = Integer.parseInt(file.release().getOrDefault(ArchiveInfo.NEEDED_JAVA, "0"));
+          if (needed > jdk.feature()) {
+            refusals.add(newerJava(name, needed, jdk));
+          }
+        });
+    return refusals;
   }
 
   static Refusal newerJava(String name, int needed, HostJdk jdk) {

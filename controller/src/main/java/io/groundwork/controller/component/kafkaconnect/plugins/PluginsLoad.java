@@ -115,7 +115,7 @@ record PluginsLoad(
 
     List<String> available = new ArrayList<>(listing.builtIn());
     listing.rows().stream()
-        .filter(row -> listing.isUsable(row) && (row.hasManifest() || !needsManifests()))
+        .filter(row -> listing.isUsable(row) && (row.hasManifest() || !plugins.needsManifests()))
         .forEach(row -> available.add(row.className()));
     Predicate<UsedClass> isMissing = used -> available.stream().noneMatch(used::means);
 
@@ -171,11 +171,6 @@ record PluginsLoad(
                         "Set "
                             + setting
                             + " to an archive with the connector and all its libraries.")));
-  }
-
-  private boolean needsManifests() {
-    return "service_load"
-        .equalsIgnoreCase(alike.get(0).settings().properties().get(Worker.DISCOVERY));
   }
 
   private String whyMissing(UsedClass used, PluginListing listing) {

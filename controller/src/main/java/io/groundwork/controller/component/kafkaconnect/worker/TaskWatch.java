@@ -59,8 +59,6 @@ final class TaskWatch {
     Map<String, Instance> idle = new TreeMap<>(working);
     idle.values().removeIf(each -> works(each, group));
     working.keySet().removeAll(idle.keySet());
-    // A restarted worker has another id in the group, even if it gets the same tasks.
-    List<Object> seen = List.of(group, working);
     long now = nanos.getAsLong();
 
     if (idleBefore == null) {
@@ -70,11 +68,13 @@ final class TaskWatch {
         return waiting(idle);
       }
       idleBefore = Set.copyOf(idle.keySet());
-      lastSeen = seen;
+      lastSeen = List.of(group, working);
       steadyFrom = now;
     }
     idle.keySet().removeAll(idleBefore);
     working.keySet().removeAll(idleBefore);
+    // A restarted worker has another id in the group, even if it gets the same tasks.
+    List<Object> seen = List.of(group, working);
     if (!seen.equals(lastSeen)) {
       lastSeen = seen;
       steadyFrom = working.isEmpty() ? now : now + STEADY.toNanos();

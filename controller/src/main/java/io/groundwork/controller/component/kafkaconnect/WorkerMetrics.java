@@ -1,0 +1,36 @@
+package io.groundwork.controller.component.kafkaconnect;
+
+import io.groundwork.controller.component.MemberComponent.Panel;
+import io.groundwork.controller.component.metrics.InventoryAlerts.Alert;
+import java.util.List;
+
+/** The graphs and alerts for the metrics that the template kafkaconnect/jmx.yaml names. */
+final class WorkerMetrics {
+  static final List<Panel> PANELS =
+      List.of(
+          new Panel(
+              "Tasks of Kafka Connect",
+              "short",
+              "sum by (state) (kafka_connect_tasks{$c})",
+              "{{state}}"),
+          new Panel(
+              "Records through connectors",
+              "ops",
+              "sum by (connector) (rate(kafka_connect_records_total{$c}[5m]))",
+              "{{connector}}"));
+
+  static final List<Alert> ALERTS =
+      List.of(
+          new Alert(
+              "ConnectTaskFailed",
+              "sum by (cluster, connector) ({__name__=~\"kafka_connect_(tasks|connector)\",$c,state=\"failed\"}) > 0",
+              "connector {{ $labels.connector }} or a task of it has failed, and does not restart by itself",
+              "Run 'groundwork status' for the cause"),
+          new Alert(
+              "ConnectRebalancing",
+              "kafka_connect_rebalancing{$c} > 0",
+              "the worker on {{ $labels.host }} has been sharing out tasks for a minute",
+              "Run 'groundwork status', and read the worker's log"));
+
+  private WorkerMetrics() {}
+}

@@ -1,0 +1,144 @@
+package io.groundwork.controller.component.kafkaconnect.worker;
+
+import static io.groundwork.controller.component.kafkaconnect.TwoWorkers.C1;
+import static io.groundwork.controller.component.kafkaconnect.TwoWorkers.C2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.TwoWorkers;
+import io.groundwork.controller.report.Event.Finding;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerRollingRestartTest {
+  private final TwoWorkers cluster = new TwoWorkers().start();
+  private Duration now = Duration.ZERO;
+  private final TaskWatch watch = new TaskWatch(cluster.workers(), () -> now.toNanos());
+
+  private WorkerRollingRestart policy() {
+    return new WorkerRollingRestart(cluster.workers(), watch);
+  }
+
+  private Verdict mayStop(String host) {
+    return policy().stopGates(host).get(0).check(cluster);
+  }
+
+  private void restartFirst() {
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
+    cluster.members.put("again", cluster.members.remove("first"));
+  }
+
+  @Test
+  void theNextWorkerStopsOnlyWhenTheTasksHaveRunForSomeSeconds() {
+    cluster.task("shop", State.RUNNING, C1);
+    restartFirst();
+
+    cluster.isRebalancing = true;
+    assertThat(mayStop("c2"))
+        .isEqualTo(new Verdict.NotYet("the workers are sharing out the tasks"));
+    cluster.isRebalancing = false;
+    cluster.task("shop", State.UNASSIGNED, C1);
+    assertThat(mayStop("c2")).isEqualTo(new Verdict.NotYet("not running yet: task 0 of shop"));
+    now = now.plusSeconds(10);
+    cluster.task("shop", State.RUNNING, C1);
+    assertThat(mayStop("c2")).isEqualTo(new Verdict.NotYet("the tasks have only just started"));
+    now = now.plusSeconds(3);
+    assertThat(mayStop("c2")).isEqualTo(new Verdict.Pass("1 task running"));
+  }
+
+  @Test
+  void aTaskOnAWorkerThatIsGoneDoesNotCountAsRunning() {
+    cluster.task("shop", State.RUNNING, C1);
+    restartFirst();
+    cluster.task("shop", State.RUNNING, "10.77.0.99:8083");
+
+    assertThat(mayStop("c2").why()).isEqualTo("not running yet: task 0 of shop");
+  }
+
+  @Test
+  void aTaskThatHadFailedBeforeDoesNotBlock() {
+    cluster.task("broken", State.FAILED, C2);
+    cluster.task("paused", State.PAUSED, C2);
+    restartFirst();
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.NotYet.class);
+    now = now.plusSeconds(3);
+
+    assertThat(mayStop("c2"))
+        .isEqualTo(new Verdict.Pass("1 task running; not running before: task 0 of broken"));
+  }
+
+  @Test
+  void aTaskThatKeepsFailingAndRestartingDoesNotBlockEither() {
+    cluster.task("broken", State.FAILED, C2);
+    restartFirst();
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.NotYet.class);
+    now = now.plusSeconds(3);
+    cluster.task("broken", State.RUNNING, C1);
+
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void aTaskThatFailsDuringTheRestartsEndsThemWithItsCause() {
+    cluster.task("shop", State.RUNNING, C1);
+    restartFirst();
+    cluster.task("shop", State.FAILED, C2);
+
+    for (Verdict verdict :
+        List.of(mayStop("c2"), new TasksResumed(cluster.workers(), watch).check(cluster))) {
+      assertThat(verdict).isInstanceOf(Verdict.Never.class);
+      assertThat(verdict.why()).contains("task 0 of shop", C2, "IOException: disk full");
+    }
+  }
+
+  @Test
+  void aTaskThatIsStartingIsAwaitedButOneThatHangsIsGivenUp() {
+    cluster.task("shop", State.UNASSIGNED, C1);
+
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.NotYet.class);
+    now = now.plusSeconds(30);
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void aWorkerOutsideTheGroupGoesFirstAndTheLastOneInItStays() {
+    cluster.task("shop", State.RUNNING, C1);
+    cluster.members.remove("second");
+
+    assertThat(policy().restartOrder(List.of("c1", "c2"), cluster)).containsExactly("c2", "c1");
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.Pass.class);
+    assertThat(mayStop("c1").why()).startsWith("no other worker is in the group");
+    assertThat(new WorkersJoined(cluster.workers()).check(cluster).why()).endsWith(": c2");
+  }
+
+  @Test
+  void aWorkerIsRecognizedAtItsFormerPort() {
+    cluster.hosts.set(TwoWorkers.SETTINGS + "/port", "9083");
+
+    assertThat(new WorkersJoined(cluster.workers()).check(cluster))
+        .isEqualTo(new Verdict.Pass("2 workers in the group groundwork-connect"));
+  }
+
+  @Test
+  void theOnlyWorkerRestartsWithAWarning() {
+    cluster.hosts.remove("/hosts/c2");
+
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
+    assertThat(policy().availabilityRisks(List.of("c1"), cluster))
+        .extracting(Finding::seen)
+        .containsExactly("connectors stand still while the only worker restarts");
+  }
+
+  @Test
+  void tasksAreNotAwaitedWhileTheyLackTheirNewLogin(@TempDir Path folder) {
+    cluster.encrypt(folder);
+    cluster.task("shop", State.UNASSIGNED, C1);
+
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
+    assertThat(policy().availabilityRisks(List.of("c1"), cluster)).hasSize(1);
+  }
+}
