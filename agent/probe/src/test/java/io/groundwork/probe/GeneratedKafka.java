@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +68,7 @@ public final class GeneratedKafka {
   public static final long END = START + 100;
   private static final String PREFIX = "shop.orders.payment-authorization.events.eu-central.v";
   private static final int BROKERS = 30;
+  private static final int FIRST_ID = 1001;
   private static final int SETTINGS = 36;
 
   /** The offsets of each group, which are created when they are requested. */
@@ -86,7 +86,7 @@ public final class GeneratedKafka {
   private final int topics;
   private final int partitions;
   private final List<Node> brokers =
-      IntStream.range(0, BROKERS).mapToObj(at -> new Node(1001 + at, "b" + at, 9092)).toList();
+      IntStream.range(0, BROKERS).mapToObj(at -> new Node(FIRST_ID + at, "b" + at, 9092)).toList();
 
   /**
    * @param partitions of each topic
@@ -105,7 +105,7 @@ public final class GeneratedKafka {
     groups.put(
         name,
         () -> {
-          Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+          Map<TopicPartition, Long> offsets = new AppendedMap<>();
           for (int topic = fromTopic; topic < toTopic; topic++) {
             String topicName = topic(topic);
             for (int number = 0; number < partitions; number++) {
@@ -207,12 +207,13 @@ public final class GeneratedKafka {
   }
 
   private Map<String, LogDirDescription> directories(int broker) {
-    Map<TopicPartition, ReplicaInfo> replicas = new HashMap<>();
-    for (int at = 0; at < topics * partitions; at++) {
-      if (Math.floorMod(broker - brokers.get(0).id() - at, BROKERS) < 3) {
-        replicas.put(
-            new TopicPartition(topic(at / partitions), at % partitions),
-            new ReplicaInfo(START + at, 0, false));
+    Map<TopicPartition, ReplicaInfo> replicas = new AppendedMap<>();
+    for (int topic = 0; topic < topics; topic++) {
+      String name = topic(topic);
+      for (int number = 0; number < partitions; number++) {
+        if (Math.floorMod(broker - FIRST_ID - topic * partitions - number, BROKERS) < 3) {
+          replicas.put(new TopicPartition(name, number), new ReplicaInfo(START + number, 0, false));
+        }
       }
     }
     return Map.of("/data", new LogDirDescription(null, replicas));
@@ -250,7 +251,7 @@ public final class GeneratedKafka {
     Map<CoordinatorKey, KafkaFuture<?>> answers = new HashMap<>();
     for (Object each : asked.keySet()) {
       String group = (String) each;
-      Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+      Map<TopicPartition, OffsetAndMetadata> offsets = new AppendedMap<>();
       groups
           .getOrDefault(group, Map::of)
           .get()

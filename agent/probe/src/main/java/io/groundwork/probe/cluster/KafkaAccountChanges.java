@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
@@ -46,6 +47,9 @@ public final class KafkaAccountChanges {
 
   /** Users who are logged in at the same time; each has its own client. */
   private static final int LOGINS = 8;
+
+  /** Rights for each request. A controller refuses an operation with more than 10,000 records. */
+  private static final int CHANGES = 1000;
 
   private final Admin admin;
   private final QueryDeadline deadline;
@@ -148,9 +152,8 @@ public final class KafkaAccountChanges {
       missing.put(right, binding(KafkaRight.parse(right)));
     }
     missing.keySet().removeAll(present.keySet());
-    if (!missing.isEmpty()) {
-      Void unused =
-          AdminFutures.get(admin.createAcls(missing.values()).all(), "granting rights", deadline);
+    for (List<AclBinding> page : AdminPages.split(missing.values(), CHANGES)) {
+      Void unused = AdminFutures.get(admin.createAcls(page).all(), "granting rights", deadline);
     }
     List<AclBindingFilter> others = new ArrayList<>();
     present.forEach(
@@ -159,9 +162,11 @@ public final class KafkaAccountChanges {
             others.add(binding.toFilter());
           }
         });
-    if (query.removesOthers() && !others.isEmpty()) {
-      Collection<AclBinding> unused =
-          AdminFutures.get(admin.deleteAcls(others).all(), "removing rights", deadline);
+    if (query.removesOthers()) {
+      for (List<AclBindingFilter> page : AdminPages.split(others, CHANGES)) {
+        Collection<AclBinding> unused =
+            AdminFutures.get(admin.deleteAcls(page).all(), "removing rights", deadline);
+      }
     }
     return new Answer.Text("changed users and rights");
   }
