@@ -72,6 +72,11 @@ ports_answer() {
 # kafka_tool NAME ARGUMENTS…: runs one of Kafka's own tools on the first host.
 kafka_tool() { on 0 "sudo JAVA_HOME=/opt/jdk/$jdk_version /opt/kafka/current/bin/$1.sh --bootstrap-server ${addresses[0]}:9092 ${*:2}"; }
 
+# kafka_class CLASS ARGUMENTS…: the same for a tool whose script the lab's tarball lacks.
+kafka_class() {
+  on 0 "sudo JAVA_HOME=/opt/jdk/$jdk_version KAFKA_HEAP_OPTS=-Xmx2g /opt/kafka/current/bin/kafka-run-class.sh $1 --bootstrap-server ${addresses[0]}:9092 ${*:2}"
+}
+
 # Creates the topics orders and payments, each with 12 partitions, three replicas and 10 MB of messages.
 create_topics() {
   local topic
@@ -105,3 +110,33 @@ playbook() { ansible-playbook -i "$lab_directory/ansible.ini" "$here/ansible/$1"
 
 # Installs on the first three hosts at once, and returns when the brokers accept connections.
 install_by_ansible() { ansible_inventory 3 && playbook kafka.yml -e '{fresh: true}' && brokers_answer 3; }
+
+# clients METHOD ARGUMENTS…: runs Clients.java on this machine, with the client library of the lab's Kafka.
+clients() {
+  local jars=$lab_directory/clients
+  if [ ! -d "$jars" ]; then
+    mkdir "$jars"
+    tar -xzf "$kafka_archive" -C "$jars" --strip-components 2 --wildcards '*/libs/kafka-clients-*' '*/libs/slf4j-api-*'
+    javac -nowarn -cp "$jars/*" -d "$jars" "$here/Clients.java"
+  fi
+  java -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars:$jars/*" Clients "$(IFS=,; echo "${addresses[*]/%/:9092}")" "$@" \
+    2> >(grep -v '^SLF4J' >&2)
+}
+
+# start_writing TOPIC RATE: starts a producer of RATE messages per second, and returns when it writes.
+start_writing() {
+  : >"$lab_directory/written"
+  exec {writer_input}> >(clients write "$@" >"$lab_directory/written")
+  writer=$!
+  until [ -s "$lab_directory/written" ]; do
+    kill -0 "$writer"
+    sleep 0.1
+  done
+}
+
+# stop_writing: sets written to the number of messages. Fails unless Kafka has accepted and kept all of them.
+stop_writing() {
+  exec {writer_input}>&-
+  wait "$writer"
+  written=$(tail -n 1 "$lab_directory/written")
+}

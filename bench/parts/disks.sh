@@ -26,7 +26,7 @@ create_skewed_topics() {
 
 # Asks Kafka, not the tool that is measured, for the megabytes in each log directory. The class is that of kafka-log-dirs.sh.
 directory_sizes() {
-  on 0 "sudo JAVA_HOME=/opt/jdk/$jdk_version /opt/kafka/current/bin/kafka-run-class.sh org.apache.kafka.tools.LogDirsCommand --bootstrap-server ${addresses[0]}:9092 --describe" |
+  kafka_class org.apache.kafka.tools.LogDirsCommand --describe |
     sed 's/"partitions":/\n&/g' |
     LC_ALL=C awk -F'"size":' '/^"partitions":/ { bytes = 0; for (i = 2; i <= NF; i++) bytes += $i; printf "%s%.1f", n++ ? " " : "", bytes / 1e6 }'
 }
