@@ -24,6 +24,7 @@ class ConnectOperationsIT {
   void aWorkerIsAServiceLikeTheOthers(Lab lab, @TempDir Path folder) {
     HostsYaml inventory = ConnectWorkers.withOneBroker(lab.up("2").inventory());
     ConnectWorkers.add(inventory, ConnectWorkers.OLD, WORKERS)
+        .remove(SETTINGS + "/properties")
         .set("/components/kafka/topics", "{lines: {partitions: 1}}")
         .set(
             SETTINGS + "/connectors/lines",
@@ -50,6 +51,12 @@ class ConnectOperationsIT {
     run(inventory, "rebuild", "--host", "node2", "--host-key", lab.sshFingerprint("node2"))
         .expectExit(0);
 
+    // The only broker and the only member of ZooKeeper restart for it.
+    inventory
+        .set("/components/zookeeper/unprotected", "[node1]")
+        .set(
+            "/components/kafka/unprotected",
+            "[lines, __consumer_offsets, groundwork-connect-configs, groundwork-connect-offsets, groundwork-connect-status]");
     inventory.set(
         "/components/security", "{encryption: required, authority: " + folder + "/authority}");
     assertThat(run(inventory, "install").expectExit(0).text())

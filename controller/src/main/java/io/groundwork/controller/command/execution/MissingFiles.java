@@ -10,7 +10,9 @@ import io.groundwork.inventory.Problems;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +50,10 @@ final class MissingFiles {
     Path folder = inventory.file().toAbsolutePath().resolveSibling("");
     for (ArchiveSpec spec : component.requirements(inventory, host).archives()) {
       if (!spec.isRemote()) {
-        check(spec.shown(), folder, "hosts", host.name(), spec.component(), "archive");
+        List<String> place = new ArrayList<>(List.of("hosts", host.name()));
+        place.addAll(List.of(spec.component().split("\\.", -1)));
+        place.add("archive");
+        check(spec.shown(), folder, place.toArray(String[]::new));
       }
     }
   }

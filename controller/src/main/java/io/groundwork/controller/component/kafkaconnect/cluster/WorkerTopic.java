@@ -60,7 +60,7 @@ public enum WorkerTopic {
         null,
         List.of(TopicSettings.Cleanup.COMPACT),
         Map.of(),
-        List.of());
+        listed == null ? List.of() : listed.accept());
   }
 
   public int replicas(Inventory inventory) {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The file worker.properties: Groundwork's defaults, the inventory's lines, and the fixed ones. */
 public record WorkerProperties(List<String> lines) {
+  static final String DELAY = "scheduled.rebalance.max.delay.ms";
+
   private static final String PROVIDERS = "config.providers";
   private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
 
@@ -34,7 +36,7 @@ public record WorkerProperties(List<String> lines) {
           "value.converter",
           JSON,
           // Kafka's default leaves the tasks of a stopped worker idle for five minutes.
-          "scheduled.rebalance.max.delay.ms",
+          DELAY,
           "0",
           // After a crash, a source repeats what it has sent since. Kafka's default is a minute.
           "offset.flush.interval.ms",

@@ -16,9 +16,18 @@ interface WorkersGate extends Gate {
     return Worker.NAME;
   }
 
+  /** The inventory may tell the workers to wait before they take over tasks. */
   @Override
   default Duration timeout() {
-    return Duration.ofMinutes(2);
+    String delay =
+        workers()
+            .queried()
+            .settings()
+            .properties()
+            .getOrDefault(WorkerProperties.DELAY, "")
+            .strip();
+    return Duration.ofMinutes(2)
+        .plusMillis(delay.matches("[0-9]{1,10}") ? Long.parseLong(delay) : 0);
   }
 
   @Override

@@ -2,23 +2,36 @@ package io.groundwork.controller.component.kafkaconnect.plugins;
 
 import static io.groundwork.controller.component.kafkaconnect.TwoWorkers.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.download.DownloadListener;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
+import io.groundwork.controller.archive.InventoryArchives;
+import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.KafkaConnectComponent;
 import io.groundwork.controller.component.kafkaconnect.TwoWorkers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.report.Event.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The listings have the form that Kafka 3.9 and 4.3 print. */
 class PluginsLoadTest {
@@ -158,6 +171,46 @@ class PluginsLoadTest {
 
     assertThat(scan(listing).why())
         .startsWith("plug-in shop needs Java 21: the workers have Java 17");
+  }
+
+  @Test
+  void anArchiveThatSaysWhichJavaItNeedsIsRefusedBeforeItIsSent() {
+    Map<String, ArchiveFile> archives = cluster.hosts.archives();
+    archives.put(
+        "/dist/shop.zip",
+        new ArchiveFile(
+            "shop.zip", "sha256", "ab", 1, 1, "", Map.of(ArchiveInfo.NEEDED_JAVA, "21")));
+    Findings findings = new Findings();
+
+    new KafkaConnectComponent()
+        .preflight(
+            new PlanContext(
+                cluster.hosts.inventory(), cluster.hosts.planContext().facts(), archives),
+            findings);
+
+    assertThat(FindingText.problems(FindingText.errors(findings.all())))
+        .contains("E c1 connect-plugins: plug-in shop needs Java 21");
+  }
+
+  @Test
+  void aDamagedArchiveIsBadInputThatNamesItsSetting(@TempDir Path folder) throws IOException {
+    byte[] cut = {'P', 'K', 3, 4, 20, 0};
+    Path file = Files.write(folder.resolve("shop.zip"), cut);
+    cluster.hosts.set(
+        SETTINGS + "/plugins/shop",
+        "{archive: " + file + ", sha256: '" + HexDigest.sha256(cut) + "'}");
+    List<ArchiveSpec> specs =
+        PluginSet.archives(cluster.hosts.inventory(), cluster.hosts.host("c1"));
+
+    assertThatThrownBy(
+            () -> new InventoryArchives(folder, folder, DownloadListener.SILENT).resolve(specs))
+        .isInstanceOfSatisfying(
+            InventoryArchives.UnusableArchivesException.class,
+            e ->
+                assertThat(e.all().toString())
+                    .contains(
+                        "not a complete tar.gz, zip or jar",
+                        "components.kafka-connect.plugins.shop.archive"));
   }
 
   @Test

@@ -116,6 +116,14 @@ class WorkerRollingRestartTest {
   }
 
   @Test
+  void theGateOutlastsADelayThatTheInventorySets() {
+    cluster.hosts.set(
+        TwoWorkers.SETTINGS + "/properties", "{scheduled.rebalance.max.delay.ms: 300000}");
+
+    assertThat(policy().stopGates("c1").get(0).timeout()).isEqualTo(Duration.ofMinutes(7));
+  }
+
+  @Test
   void aWorkerIsRecognizedAtItsFormerPort() {
     cluster.hosts.set(TwoWorkers.SETTINGS + "/port", "9083");
 
