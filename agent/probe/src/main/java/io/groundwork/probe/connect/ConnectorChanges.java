@@ -54,7 +54,11 @@ public final class ConnectorChanges {
 
   /** Needs two requests: with onlyFailed, Connect leaves a running connector alone. */
   public Answer restart(String name) throws UnansweredException, InterruptedException {
-    JsonValue unused = client.require(send("POST", name, "/restart", null));
+    Response own = send("POST", name, "/restart", null);
+    // A start that fails is a result, whose cause only the connector's state has.
+    if (!own.message().startsWith("Failed to start connector")) {
+      JsonValue unused = client.require(own);
+    }
     return done(
         send("POST", name, "/restart?includeTasks=true&onlyFailed=true", null), name + " restarts");
   }

@@ -220,6 +220,14 @@ class ConnectQueriesTest {
   }
 
   @Test
+  void aConnectorThatFailsAgainHasStillBeenRestarted() {
+    worker
+        .refuses("POST /connectors/shop/restart", 500, "Failed to start connector: shop")
+        .on("POST /connectors/shop/restart?includeTasks=true&onlyFailed=true", 202, "{}");
+    assertThat(ask(new ConnectQuery.Restart(port, "shop", MILLIS))).isInstanceOf(Answer.Text.class);
+  }
+
+  @Test
   void aStateIsAcceptedWithoutABody() {
     worker.on("PUT /connectors/shop/pause", 202, "");
     assertThat(ask(new ConnectQuery.SetState(port, "shop", Target.PAUSED, MILLIS)))

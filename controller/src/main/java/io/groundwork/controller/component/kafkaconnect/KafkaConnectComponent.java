@@ -229,7 +229,8 @@ public final class KafkaConnectComponent
     List<Phase> afterStart = new ArrayList<>(Mirror.recordPhase(mirrors));
     afterStart.addAll(connectors.afterStart());
     afterStart.addAll(Mirror.arrivalPhase(mirrors));
-    return new WorkerPhases(planContext, workers).all(beforeRestarts, afterStart);
+    return new WorkerPhases(planContext, workers)
+        .all(beforeRestarts, afterStart, connectors.withNewSecrets());
   }
 
   private static PluginChecks plugins(PlanContext planContext, Workers workers) {

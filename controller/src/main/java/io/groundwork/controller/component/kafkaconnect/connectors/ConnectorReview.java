@@ -152,6 +152,20 @@ public final class ConnectorReview {
               "its tasks would fail on a worker that lacks them",
               "Include all workers in --limit."));
     }
+    List<String> away =
+        workers.all().stream()
+            .filter(each -> !workers.reachable().contains(each))
+            .map(Worker::name)
+            .toList();
+    if (!away.isEmpty() && workers.running().stream().anyMatch(planned::lacksSecrets)) {
+      findings.add(
+          Finding.warning(
+              null,
+              "connector-secrets",
+              planned.wanted() + " has new secrets, which cannot reach " + Format.shortList(away),
+              "a worker that returns gets tasks at once, and they would fail there",
+              "Run install again as soon as it is back; the connector then restarts."));
+    }
   }
 
   private Optional<List<String>> classes(ClusterConnectors cluster) {

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.security.UserSettings.Right;
 import io.groundwork.controller.component.security.UserValidation;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.List;
@@ -53,6 +54,18 @@ public final class ConnectorValidation {
                     "connectors belong to the cluster: list them in components.kafka-connect"),
         KEY);
     new TreeMap<>(all).forEach(validation::validate);
+    validation.problems.check(validation::exactlyOnce, "properties", Worker.EXACTLY_ONCE);
+  }
+
+  /** Each source would then write the positions of all, in transactions, with its own account. */
+  private @Nullable Violation exactlyOnce(Host host) {
+    return Worker.Login.of(inventory) == Worker.Login.SCRAM
+            && "enabled"
+                .equalsIgnoreCase(Worker.settings(host).properties().get(Worker.EXACTLY_ONCE))
+        ? new Violation(
+            "exactly-once sources are not supported in an encrypted cluster: a connector's account may not write Connect's offsets",
+            "remove " + Worker.EXACTLY_ONCE + "; on running workers, set it to preparing first")
+        : null;
   }
 
   private void validate(String name, ConnectorSettings connector) {

@@ -9,6 +9,8 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The phases of the connectors. Their secrets are written before the workers start, because a new
@@ -30,6 +32,14 @@ public final class Connectors {
 
   List<PlannedConnector> all() {
     return all;
+  }
+
+  /** Returns the names of those whose secrets a running worker does not have yet. */
+  public Set<String> withNewSecrets() {
+    return all.stream()
+        .filter(each -> workers.running().stream().anyMatch(each::lacksSecrets))
+        .map(each -> each.wanted().name())
+        .collect(Collectors.toSet());
   }
 
   /** Returns the phase that writes the secrets; none without connectors. */

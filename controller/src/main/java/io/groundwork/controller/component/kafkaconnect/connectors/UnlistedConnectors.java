@@ -14,6 +14,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /** The connectors that only the cluster has. A missing line never deletes or breaks one. */
 public record UnlistedConnectors(Workers workers, List<WantedConnector> wanted) {
@@ -29,29 +30,56 @@ public record UnlistedConnectors(Workers workers, List<WantedConnector> wanted) 
     if (others.isEmpty()) {
       return;
     }
-    List<String> withAccount =
-        others.entrySet().stream()
-            .filter(each -> hasAccount(each.getKey(), each.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
-    boolean losesAccount =
-        !withAccount.isEmpty() && workers.login() == Worker.Login.SCRAM && removesOthers(inventory);
-    List<String> named = losesAccount ? withAccount : List.copyOf(others.keySet());
-    findings.add(
-        new Finding(
-            null,
-            "connector-unlisted",
-            losesAccount ? Level.ERROR : Level.WARNING,
-            "connectors that the inventory does not list: " + Format.shortList(named),
-            losesAccount
-                ? "with security.other_users: remove, they would lose their accounts and fail"
-                : "they stay as they are, and a new worker gets none of their secrets",
-            "List them, or delete each with 'groundwork remove "
-                + MirrorSelection.ofConnector(named.get(0))
-                    .map(mirror -> "--mirror " + mirror)
-                    .orElse("--connector " + named.get(0))
-                + "'.",
-            false));
+    boolean logsIn = workers.login() == Worker.Login.SCRAM;
+    List<String> withAccount = names(others, UnlistedConnectors::hasAccount);
+    List<String> withoutLogin = names(others, (name, state) -> needsLogin(state));
+    boolean runsPlain =
+        workers.running().stream().anyMatch(each -> each.runningEndpoint().certificate() == null);
+    if (logsIn && removesOthers(inventory) && !withAccount.isEmpty()) {
+      findings.add(
+          finding(
+              Level.ERROR,
+              withAccount,
+              "with security.other_users: remove, they would lose their accounts and fail"));
+    } else if (logsIn && runsPlain && !withoutLogin.isEmpty()) {
+      findings.add(
+          finding(
+              Level.ERROR, withoutLogin, "with encryption they need an account, and would fail"));
+    } else {
+      findings.add(
+          finding(
+              Level.WARNING,
+              List.copyOf(others.keySet()),
+              "they stay as they are, and a new worker gets none of their secrets"));
+    }
+  }
+
+  private static List<String> names(
+      Map<String, ConnectorState> connectors, BiPredicate<String, ConnectorState> test) {
+    return connectors.entrySet().stream()
+        .filter(each -> test.test(each.getKey(), each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static boolean needsLogin(ConnectorState state) {
+    return state.connector().state() != ConnectorState.State.STOPPED
+        && PlannedConnector.LOGINS.stream().noneMatch(state.settings()::containsKey);
+  }
+
+  private static Finding finding(Level level, List<String> names, String why) {
+    String option =
+        MirrorSelection.ofConnector(names.get(0))
+            .map(mirror -> "--mirror " + mirror)
+            .orElse("--connector " + names.get(0));
+    return new Finding(
+        null,
+        "connector-unlisted",
+        level,
+        "connectors that the inventory does not list: " + Format.shortList(names),
+        why,
+        "List them, or delete each with 'groundwork remove " + option + "'.",
+        false);
   }
 
   /** Returns whether a connector logs in with the account that Groundwork has made for it. */

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.report.Format;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,10 +40,19 @@ final class TaskWatch {
 
   private List<Object> lastSeen = List.of();
   private long steadyFrom;
+  private final Set<String> excused = new HashSet<>();
 
   TaskWatch(Workers workers, LongSupplier nanos) {
     this.workers = workers;
     this.nanos = nanos;
+  }
+
+  /**
+   * Lets these connectors fail without closing a gate. Their tasks start with new secrets and their
+   * former settings, until the connectors change after the restarts.
+   */
+  synchronized void excuse(Set<String> connectors) {
+    excused.addAll(connectors);
   }
 
   synchronized boolean hasBegun() {
@@ -87,13 +97,14 @@ final class TaskWatch {
         : new Verdict.Pass(proof(working.keySet(), idleBefore));
   }
 
-  private static Map<String, Instance> instances(ConnectAnswer.Connectors connectors) {
+  private Map<String, Instance> instances(ConnectAnswer.Connectors connectors) {
     Map<String, Instance> all = new TreeMap<>();
     connectors
         .byName()
         .forEach(
             (name, state) -> {
-              if (state.connector().state() != State.STOPPED) {
+              if (state.connector().state() != State.STOPPED
+                  && !(state.hasFailure() && excused.contains(name))) {
                 all.put("connector " + name, state.connector());
                 for (int id = 0; id < state.tasks().size(); id++) {
                   all.put("task " + id + " of " + name, state.tasks().get(id));

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Defines what is installed on workers, and in which order: see {@link #all}. */
@@ -47,8 +48,10 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
    *
    * @param beforeRestarts further phases before any worker gets new files
    * @param afterStart further phases once all workers run
+   * @param withNewSecrets the connectors whose secrets change before the restarts
    */
-  public List<Phase> all(List<Phase> beforeRestarts, List<Phase> afterStart) {
+  public List<Phase> all(
+      List<Phase> beforeRestarts, List<Phase> afterStart, Set<String> withNewSecrets) {
     Map<String, TarballService> services = new LinkedHashMap<>();
     List<Gate> gates = new ArrayList<>();
     for (Worker worker : workers.reachable()) {
@@ -57,6 +60,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
       MetricsEndpoint.addGate(worker.host(), NAME, gates);
     }
     TaskWatch watch = new TaskWatch(workers, System::nanoTime);
+    watch.excuse(withNewSecrets);
     gates.add(new WorkersJoined(workers));
     gates.add(new TasksResumed(workers, watch));
     gates.add(new LeaderReached(workers));

@@ -14,6 +14,7 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -155,6 +156,29 @@ class ConnectorReviewTest {
   }
 
   @Test
+  void anUnreachableWorkerThatMissesNewSecretsIsNamed() {
+    cluster.hosts.unreachable("c2");
+    assertThat(review("database.password", false, "c1"))
+        .singleElement()
+        .asString()
+        .contains("cannot reach c2");
+    assertThat(findings.all()).extracting(Finding::level).containsExactly(Level.WARNING);
+  }
+
+  @Test
+  void encryptionIsRefusedWhileAnUnlistedConnectorWouldGetNoAccount(@TempDir Path folder) {
+    cluster.runs("old", Map.of(), ConnectorCluster.RUNNING);
+    cluster.encrypt(folder);
+    String started = ServiceStartRecord.copyPath(Worker.UNIT, Worker.PROPERTIES);
+    cluster.hosts.facts("c1").file(started + "#listeners=", "listeners=http://10.77.0.21:8083");
+
+    assertThat(cluster.hosts.checkEdits(Worker.NAME, cluster))
+        .singleElement()
+        .asString()
+        .contains("ERROR", "they need an account");
+  }
+
+  @Test
   void anUnlistedConnectorStaysAndMustNotLoseItsAccount(@TempDir Path folder) {
     String login = PlannedConnector.LOGINS.get(0);
     cluster.runs("old", Map.of(login, SecretsFile.reference("old", login)));
@@ -184,6 +208,7 @@ class ConnectorReviewTest {
           /components/kafka-connect/connectors/shop/topics | {a*b: [read]} | not a valid topic
           /components/kafka-connect/connectors/shop/topics | {} | has no rights on any topic
           /components/kafka-connect/connectors/shop/properties/topics | 'shop.a, b' | may not read b
+          /components/kafka-connect/properties | {exactly.once.source.support: enabled} | not supported in an encrypted cluster
           /components/security/users | {connect-shop: {}} | like a user
           /hosts/c2/kafka-connect | {connectors: {shop: {tasks: 2}}} | different connectors
           """)

@@ -94,7 +94,10 @@ class ConnectorSecretsTest {
     cluster.writeSecrets("c1", "c2");
     assertThat(generation()).isEqualTo("1");
 
+    assertThat(cluster.connectors().withNewSecrets()).isEmpty();
+
     cluster.hosts.set(PASSWORD, "hunter9");
+    assertThat(cluster.connectors().withNewSecrets()).containsExactly("shop");
     assertThat(generation()).isEqualTo("2");
     cluster.writeSecrets("c1", "c2");
     assertThat(generation()).isEqualTo("2");

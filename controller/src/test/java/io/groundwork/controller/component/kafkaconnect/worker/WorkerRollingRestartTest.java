@@ -11,6 +11,7 @@ import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,19 @@ class WorkerRollingRestartTest {
       assertThat(verdict).isInstanceOf(Verdict.Never.class);
       assertThat(verdict.why()).contains("task 0 of shop", C2, "IOException: disk full");
     }
+  }
+
+  @Test
+  void aTaskWithNewSecretsIsAwaitedButMayFailUntilItsConnectorChanges() {
+    watch.excuse(Set.of("shop"));
+    cluster.task("shop", State.RUNNING, C1);
+    restartFirst();
+    cluster.task("shop", State.UNASSIGNED, C1);
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.NotYet.class);
+    cluster.task("shop", State.FAILED, C2);
+    now = now.plusSeconds(3);
+
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.Pass.class);
   }
 
   @Test
