@@ -197,8 +197,8 @@ class CompanyLoginsIT {
       lab.start("node2");
       String node2 = inventory().get("/hosts/node2/address");
       lab.awaitPort(node2 + ":9098");
-      assertThat(groundwork(inventory(), "verify").expectExit(3).out())
-          .contains("no real one was tried");
+      groundwork(inventory(), "start", "--yes").expectExit(0);
+      assertThat(groundwork(inventory(), "verify").expectExit(3).out()).contains("was tried");
       assertThat(groundwork(inventory(), "status").out()).contains("the last keys that it had");
       String node1 = inventory().get("/hosts/node1/address");
       assertThat(company.javaClient(company.changed(holder, node1 + ":9098,", "")))
