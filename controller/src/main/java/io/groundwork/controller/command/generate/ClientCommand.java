@@ -49,6 +49,12 @@ public final class ClientCommand implements Callable<Integer> {
   private String user = "";
 
   @Option(
+      names = "--client-id",
+      paramLabel = "ID",
+      description = "For OAuth: the client's id at the provider. Default: the name of the user.")
+  private @Nullable String id;
+
+  @Option(
       names = "--secret-file",
       paramLabel = "FILE",
       description = "For OAuth: file with the client's secret at the provider.")
@@ -78,7 +84,7 @@ public final class ClientCommand implements Callable<Integer> {
   }
 
   private void write(Inventory inventory, Report report) {
-    ClientCredentials given = new ClientCredentials(secret, keytab, certificate, key);
+    ClientCredentials given = new ClientCredentials(id, secret, keytab, certificate, key);
     ClientFiles client = ClientFiles.of(inventory, user, generated.directory(), given);
     client
         .files()

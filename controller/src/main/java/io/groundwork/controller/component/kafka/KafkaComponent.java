@@ -2,9 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -21,14 +19,11 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
-import io.groundwork.controller.component.kafka.broker.BrokerTakeover;
 import io.groundwork.controller.component.kafka.broker.KafkaMemberRecovery;
 import io.groundwork.controller.component.kafka.broker.KafkaPhases;
 import io.groundwork.controller.component.kafka.broker.KafkaPreflight;
 import io.groundwork.controller.component.kafka.broker.KafkaValidation;
-import io.groundwork.controller.component.kafka.broker.ListenerValidation;
 import io.groundwork.controller.component.kafka.broker.LogDirectoryCheck;
-import io.groundwork.controller.component.kafka.broker.UpgradeToKafka3;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -36,31 +31,22 @@ import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
 import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
-import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
-import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.controller.CombinedRecovery;
 import io.groundwork.controller.component.kafka.controller.CombinedValidation;
 import io.groundwork.controller.component.kafka.logins.ClusterLogins;
 import io.groundwork.controller.component.kafka.logins.LoginValidation;
-import io.groundwork.controller.component.kafka.logins.StartedLogins;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.migration.MigrationOutlook;
 import io.groundwork.controller.component.kafka.migration.MigrationValidation;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
-import io.groundwork.controller.component.kafka.process.Plugins;
-import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
-import io.groundwork.controller.component.shared.check.PathFileSystem;
-import io.groundwork.controller.component.shared.check.UnitDropIns;
-import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
-import io.groundwork.controller.component.shared.service.UnitSandbox;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -70,16 +56,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
 public final class KafkaComponent implements MemberComponent {
-  @SuppressWarnings("UnnecessaryLambda") // Its identity is the key of the cache.
-  private static final Function<Inventory, String> QUERY_HOST =
-      inventory -> Brokers.queryHost(inventory.with(Broker.NAME));
-
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -128,36 +109,7 @@ public final class KafkaComponent implements MemberComponent {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    KafkaSettings settings = Broker.settings(host);
-    HostRequirements requirements =
-        new HostRequirements()
-            .archive(archive(host))
-            .data(settings.logDirs())
-            .heap(settings.heap().bytes())
-            .properties(settings.properties())
-            .waivers(List.of(PathFileSystem.DATA_PLACE, UnencryptedClients.NAME))
-            .ports(ListenerValidation.ports(inventory, host))
-            .evidence(ProgramDirectory.evidence(Broker.NAME))
-            .evidence(List.of(UnitDropIns.place(Broker.UNIT), Facts.SERVICE_LOCALES))
-            .evidence(settings.logDirs())
-            .evidence(BrokerId.paths(host))
-            .evidence(LogDirectoryChange.evidence(settings))
-            .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
-            .evidence(List.of(UsedAcceptances.EVIDENCE))
-            .evidence(RunningProcess.evidence(Broker.UNIT, Broker.PROPERTIES));
-    requirements.evidence(Broker.keptFiles(host).evidence());
-    requirements.evidence(StartedLogins.evidence(host)).waivers(ClusterLogins.waivers(host));
-    if (settings.combined()) {
-      requirements.evidence(QuorumLines.evidence(host));
-    }
-    if (settings.adopted()) {
-      requirements.waivers(List.of(UpgradeToKafka3.PRINCIPAL_BUILDER));
-    }
-    Plugins.require(requirements, settings, host);
-    if (settings.adopted()) {
-      requirements.takeover(BrokerTakeover.target(settings));
-    }
-    return host.name().equals(inventory.once(QUERY_HOST)) ? requirements.probe() : requirements;
+    return BrokerRequirements.of(inventory, host);
   }
 
   @Override
@@ -298,17 +250,5 @@ public final class KafkaComponent implements MemberComponent {
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return Brokers.of(planContext).map(Brokers::describeEndpoints).orElse(List.of());
-  }
-
-  private static ArchiveSpec archive(Host host) {
-    KafkaSettings settings = Broker.settings(host);
-    return new ArchiveSpec(
-            Broker.NAME,
-            settings.version().toString(),
-            settings.archive(),
-            settings.sha512(),
-            settings.sha256(),
-            host.name())
-        .downloadedOn(settings.download());
   }
 }

@@ -74,13 +74,14 @@ final class OutsideClient {
     String scope = provider.settings().scope();
     String authority = provider.authority();
     Map<String, String> login = new LinkedHashMap<>();
-    login.put("clientId", user);
+    String id = Objects.requireNonNullElse(given.id(), user);
+    login.put("clientId", id);
     login.put("clientSecret", secret);
     files.both("security.protocol", "SASL_SSL");
     files.both("sasl.mechanism", "OAUTHBEARER");
     files.both("sasl.oauthbearer.token.endpoint.url", endpoint);
     files.librdkafka("sasl.oauthbearer.method", "oidc");
-    files.librdkafka("sasl.oauthbearer.client.id", user);
+    files.librdkafka("sasl.oauthbearer.client.id", id);
     files.librdkafka("sasl.oauthbearer.client.secret", secret);
     if (scope != null) {
       login.put("scope", scope);

@@ -79,9 +79,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     ProviderAnswers provider = new ProviderAnswers(logins);
     Verdict keys = provider.check(nodeTrials);
     if (!(keys instanceof Verdict.Pass)) {
-      String proof = refused + "no real one was tried: " + keys.why();
-      boolean isAccepted = logins.broker().host().accept().contains(ProviderAnswers.CHECK);
-      return isAccepted ? new Verdict.Pass(proof) : untried(proof);
+      return untried(refused + "no real one was tried: " + keys.why());
     } else if (refusal.text().contains(NO_KEYS)) {
       return new Verdict.NotYet("the host reaches the provider, but " + refusal.text());
     }
@@ -117,7 +115,8 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     }
     Verdict accepted = checks.key(key, nodeTrials);
     if (accepted instanceof Verdict.Never) {
-      return untried("the KDC has another key for " + key.principal() + ": " + accepted.why());
+      return new Verdict.Never(
+          "the KDC has another key for " + key.principal() + ": " + accepted.why());
     } else if (!(accepted instanceof Verdict.Pass)) {
       return new Verdict.Pass(
           "no ticket was tried: " + key.principal() + " gets none itself: " + accepted.why());
@@ -128,7 +127,12 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
   }
 
   private Verdict untried(String why) {
-    return needsServer ? new Verdict.Never(why) : new Verdict.Pass(why);
+    String check =
+        listener.login() == ClientLogin.OAUTH ? ProviderAnswers.CHECK : KerberosChecks.CHECK;
+    return needsServer && !logins.broker().host().accept().contains(check)
+        ? new Verdict.Never(
+            why + ". If this host never reaches that server, let it accept: [" + check + "].")
+        : new Verdict.Pass(why);
   }
 
   private SaslListener address() {

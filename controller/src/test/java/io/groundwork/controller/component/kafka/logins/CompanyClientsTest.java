@@ -30,10 +30,10 @@ class CompanyClientsTest {
     Path secret = Files.writeString(company.file("secret"), "\uFEFFa\"b\r\n");
 
     Map<String, String> files =
-        files(cluster, "orders", new ClientCredentials(secret, null, null, null)).files();
+        files(cluster, "orders", new ClientCredentials("app-7", secret, null, null, null)).files();
 
     assertThat(files.get("client.properties"))
-        .contains("10.77.0.11:9098", "clientId=\"orders\" clientSecret=\"a\\\\\"b\"");
+        .contains("10.77.0.11:9098", "clientId=\"app-7\" clientSecret=\"a\\\\\"b\"");
     assertThat(files.get("librdkafka.properties")).contains("client.secret=a\"b\n");
     assertThat(files.get("client.env")).contains("allowed.urls=https://login/token'");
     assertThat(files(cluster, "orders", ClientCredentials.NONE).notes())
@@ -67,6 +67,6 @@ class CompanyClientsTest {
 
   private ClientCredentials certificate(String name, String key) {
     return new ClientCredentials(
-        null, null, company.file(name + ".crt"), company.file(key + ".key"));
+        null, null, null, company.file(name + ".crt"), company.file(key + ".key"));
   }
 }

@@ -1,9 +1,11 @@
 package io.groundwork.controller.component.kafka.logins;
 
 import static io.groundwork.controller.component.kafka.logins.CompanyCluster.ISSUER;
+import static io.groundwork.controller.component.kafka.logins.CompanyCluster.LISTENERS;
 import static io.groundwork.controller.component.kafka.logins.CompanyCluster.SECURITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -11,6 +13,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.io.IOException;
@@ -180,6 +183,29 @@ class LoginChecksTest {
   }
 
   @Test
+  void aListenerThatClosesOrChangesItsLoginNamesItsClients() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    cluster.remove(LISTENERS + "/sso").set(LISTENERS + "/apps/login", "certificate");
+    Condition connections =
+        new ConditionBuilder("node1", "10.77.0.11", Map.of())
+            .client(9098, "10.1.1.1", 2)
+            .client(9098, "10.77.0.12", 1)
+            .client(9099, "10.1.1.2", 1)
+            .client(9100, "10.1.1.3", 1)
+            .build();
+    Findings findings = new Findings();
+
+    ClusterLogins.of(cluster.planContext())
+        .orElseThrow()
+        .checkClients(Map.of("node1", connections), findings);
+
+    assertThat(FindingText.problems(findings.all()))
+        .containsExactly(
+            "E node1 login-clients: clients still log in with company-certificate at port 9100: 10.1.1.3",
+            "E node1 login-clients: clients still log in with oauth at port 9098: 10.1.1.1");
+  }
+
+  @Test
   void theProofSaysWhetherARealTokenWasTried() throws IOException {
     PlanContextBuilder cluster = company.running();
     assertThat(trial(cluster, "oauth").attempt(servers).toString()).contains("no test_client");
@@ -198,9 +224,13 @@ class LoginChecksTest {
   void aServerThatIsAwayFailsVerifyButNoChange(String login) throws IOException {
     servers.answers.put(LoginQuery.Document.class, AWAY);
     servers.answers.put(LoginQuery.KdcClock.class, AWAY);
-    TrialGate gate = trial(company.running(), login);
+    PlanContextBuilder cluster = company.running();
+    TrialGate gate = trial(cluster, login);
 
     assertThat(gate.attempt(servers)).isInstanceOf(Verdict.Pass.class).asString().contains("tried");
     assertThat(gate.inVerify().attempt(servers)).isInstanceOf(Verdict.Never.class);
+
+    cluster.set("/hosts/node1/accept", "[oauth-provider, kerberos]");
+    assertThat(trial(cluster, login).inVerify().attempt(servers)).isInstanceOf(Verdict.Pass.class);
   }
 }

@@ -1,0 +1,82 @@
+package io.groundwork.controller.component.kafka;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
+import io.groundwork.controller.component.kafka.broker.BrokerTakeover;
+import io.groundwork.controller.component.kafka.broker.ListenerValidation;
+import io.groundwork.controller.component.kafka.broker.UpgradeToKafka3;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerId;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
+import io.groundwork.controller.component.kafka.cluster.QuorumLines;
+import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.logins.ClusterLogins;
+import io.groundwork.controller.component.kafka.logins.StartedLogins;
+import io.groundwork.controller.component.kafka.process.Plugins;
+import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.check.UnitDropIns;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.UnitSandbox;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.function.Function;
+
+/** Collects what a broker needs of its host: archives, ports, and the paths to read first. */
+final class BrokerRequirements {
+  @SuppressWarnings("UnnecessaryLambda") // Its identity is the key of the cache.
+  private static final Function<Inventory, String> QUERY_HOST =
+      inventory -> Brokers.queryHost(inventory.with(Broker.NAME));
+
+  private BrokerRequirements() {}
+
+  static HostRequirements of(Inventory inventory, Host host) {
+    KafkaSettings settings = Broker.settings(host);
+    HostRequirements requirements =
+        new HostRequirements()
+            .archive(archive(host))
+            .data(settings.logDirs())
+            .heap(settings.heap().bytes())
+            .properties(settings.properties())
+            .waivers(List.of(PathFileSystem.DATA_PLACE, UnencryptedClients.NAME))
+            .ports(ListenerValidation.ports(inventory, host))
+            .evidence(ProgramDirectory.evidence(Broker.NAME))
+            .evidence(List.of(UnitDropIns.place(Broker.UNIT), Facts.SERVICE_LOCALES))
+            .evidence(settings.logDirs())
+            .evidence(BrokerId.paths(host))
+            .evidence(LogDirectoryChange.evidence(settings))
+            .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))
+            .evidence(List.of(UsedAcceptances.EVIDENCE))
+            .evidence(RunningProcess.evidence(Broker.UNIT, Broker.PROPERTIES));
+    requirements.evidence(Broker.keptFiles(host).evidence());
+    requirements.evidence(StartedLogins.evidence(host)).waivers(ClusterLogins.waivers(host));
+    if (settings.combined()) {
+      requirements.evidence(QuorumLines.evidence(host));
+    }
+    if (settings.adopted()) {
+      requirements.waivers(List.of(UpgradeToKafka3.PRINCIPAL_BUILDER));
+    }
+    Plugins.require(requirements, settings, host);
+    if (settings.adopted()) {
+      requirements.takeover(BrokerTakeover.target(settings));
+    }
+    return host.name().equals(inventory.once(QUERY_HOST)) ? requirements.probe() : requirements;
+  }
+
+  private static ArchiveSpec archive(Host host) {
+    KafkaSettings settings = Broker.settings(host);
+    return new ArchiveSpec(
+            Broker.NAME,
+            settings.version().toString(),
+            settings.archive(),
+            settings.sha512(),
+            settings.sha256(),
+            host.name())
+        .downloadedOn(settings.download());
+  }
+}
