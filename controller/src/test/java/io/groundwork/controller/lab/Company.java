@@ -142,9 +142,7 @@ final class Company {
           [ -z "$(kcat -F librdkafka.properties -C -t $topic -o beginning -c 1 -e)" ] || echo "read $topic"
         done
         """;
-    CommandOutput output = run(client, line, librdkafka.toString()).expectExit(0);
-    System.out.println(output);
-    return output.text().lines().toList();
+    return run(client, line, librdkafka.toString()).expectExit(0).text().lines().toList();
   }
 
   private CommandOutput run(Path client, String line, String... further) {

@@ -86,7 +86,9 @@ public final class LoginValidation {
       String has = each.getKey() + " has login: " + login.word() + ", but ";
       String advertised = Objects.requireNonNullElse(each.getValue().advertised(), "");
       String name = advertised.replace("{host}", host.name());
-      if (login == ClientLogin.OAUTH && security.oauth() == null) {
+      if (login.isOutside() && !Broker.settings(host).version().atLeast("3.5")) {
+        return new Violation(has + "that needs Kafka 3.5 or later", "upgrade the cluster first");
+      } else if (login == ClientLogin.OAUTH && security.oauth() == null) {
         return new Violation(
             has + "there is no provider", "set components.security.oauth: issuer and audience");
       } else if (login == ClientLogin.KERBEROS && security.kerberos() == null) {
