@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -18,6 +19,7 @@ import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +83,12 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
       lines.put(PREFIX + "login.users", USERS);
       lines.merge(
           LISTENERS, listener.name() + ":" + listener.login().word(), (a, b) -> a + "," + b);
+    }
+    if (has(ClientLogin.COMPANY_CERTIFICATE)) {
+      // Other roots restart the broker. It shows only their names, which a new key may keep, and
+      // the connections of a removed root must end.
+      String roots = GivenCertificates.of(planContext.inventory()).orElseThrow().authority();
+      lines.put(PREFIX + "login.roots", HexDigest.sha256(roots.getBytes(StandardCharsets.UTF_8)));
     }
     if (has(ClientLogin.OAUTH)) {
       OAuthSettings oauth = provider().settings();

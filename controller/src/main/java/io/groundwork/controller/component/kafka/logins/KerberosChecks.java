@@ -26,7 +26,7 @@ public record KerberosChecks(BrokerLogins logins) {
   private static final int CLOCK_MILLIS = 6000;
 
   /** What Kerberos allows by default, and a share of it that is worth a warning. */
-  private static final int MOST_SECONDS = 300;
+  static final int MOST_SECONDS = 300;
 
   private static final int NOTABLE_SECONDS = 60;
 

@@ -109,7 +109,10 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     KerberosChecks checks = new KerberosChecks(logins);
     LoginQuery.ServiceKey key = logins.realm().key(listener);
     try {
-      long unused = checks.secondsAhead(nodeTrials);
+      long apart = Math.abs(checks.secondsAhead(nodeTrials));
+      if (apart >= KerberosChecks.MOST_SECONDS) {
+        return untried("no ticket was tried: the clock is " + apart + " s from the KDC's");
+      }
     } catch (IOException e) {
       return untried("no ticket was tried: " + e.getMessage());
     }
@@ -130,8 +133,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     String check =
         listener.login() == ClientLogin.OAUTH ? ProviderAnswers.CHECK : KerberosChecks.CHECK;
     return needsServer && !logins.broker().host().accept().contains(check)
-        ? new Verdict.Never(
-            why + ". If this host never reaches that server, let it accept: [" + check + "].")
+        ? new Verdict.Never(why + ". Correct that, or let the host accept: [" + check + "].")
         : new Verdict.Pass(why);
   }
 

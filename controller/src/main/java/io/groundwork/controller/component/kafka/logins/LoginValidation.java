@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.logins;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
@@ -56,6 +57,14 @@ public final class LoginValidation {
     kafka.check(LoginValidation::listeners, "listeners");
     kafka.check(LoginValidation::jvmOptions, "jvm_options");
     kafka.checkProperties(host -> Broker.settings(host).properties(), LoginValidation::property);
+    if (inventory.with(Broker.NAME).stream()
+        .flatMap(host -> Broker.settings(host).listeners().values().stream())
+        .anyMatch(listener -> listener.login().isOutside())) {
+      new SettingProblems(inventory, problems, Controllers.NAME)
+          .checkProperties(
+              host -> Controllers.settings(host).properties(),
+              (host, name) -> sharedProperty(name, Controllers.settings(host).properties()));
+    }
     // Only brokers have listeners. Other hosts get the first one's problem, so it is named once.
     List<Host> brokers = inventory.with(Broker.NAME);
     if (brokers.isEmpty() || !brokers.stream().allMatch(host -> host.has(SecuritySettings.NAME))) {
@@ -123,17 +132,8 @@ public final class LoginValidation {
         NetworkListener.of(host, Facts.NONE).stream()
             .filter(listener -> listener.login().isOutside())
             .toList();
-    String value = Broker.settings(host).properties().getOrDefault(name, "").strip();
     if (outside.isEmpty()) {
       return null;
-    } else if (name.equals("allow.everyone.if.no.acl.found") && Boolean.parseBoolean(value)) {
-      return new Violation(
-          name + " would give rights to every token and ticket of the company",
-          "remove it, and list the users");
-    } else if (name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value)) {
-      return new Violation(
-          "with " + name + ", controllers might not read the names of the company's logins",
-          "remove it, or the listeners with these logins");
     }
     boolean isOurs =
         name.startsWith(BrokerLogins.PREFIX)
@@ -146,6 +146,21 @@ public final class LoginValidation {
     return isOurs
         ? new Violation(
             "'" + name + "' cannot be set as a property", "components.security defines the login")
+        : sharedProperty(name, Broker.settings(host).properties());
+  }
+
+  /** Checks a property of brokers or controllers: both decide on the rights of clients. */
+  private static @Nullable Violation sharedProperty(String name, Map<String, String> properties) {
+    String value = properties.getOrDefault(name, "").strip();
+    if (name.equals("allow.everyone.if.no.acl.found") && Boolean.parseBoolean(value)) {
+      return new Violation(
+          name + " would give rights to every token and ticket of the company",
+          "remove it, and list the users");
+    }
+    return name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value)
+        ? new Violation(
+            "with " + name + ", controllers might not read the names of the company's logins",
+            "remove it, or the listeners with these logins")
         : null;
   }
 

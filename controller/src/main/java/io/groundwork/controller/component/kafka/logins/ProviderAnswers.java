@@ -26,6 +26,9 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
   /** The name of the check, under which the inventory also accepts a provider that is away. */
   public static final String CHECK = "oauth-provider";
 
+  /** Status asks, too, so not every host does. The others have their gate before they stop. */
+  private static final int ASKED_FIRST = 3;
+
   /** Returns the gate before a broker stops; none if it has no need, or the host accepts that. */
   public static List<Gate> before(PlanContext planContext, Broker broker) {
     BrokerLogins logins = new BrokerLogins(planContext, broker);
@@ -38,7 +41,7 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
   public static List<Finding> risks(
       PlanContext planContext, List<Broker> restarting, NodeQueries nodeQueries) {
     Findings findings = new Findings();
-    for (Broker broker : restarting) {
+    for (Broker broker : restarting.stream().limit(ASKED_FIRST).toList()) {
       if (findings.all().isEmpty() && StartedLogins.of(planContext, broker.host()).hasOAuth()) {
         before(planContext, broker).stream()
             .map(gate -> gate.check(nodeQueries))

@@ -107,6 +107,17 @@ class BrokerLoginsTest {
   }
 
   @Test
+  void otherRootsRestartTheBrokersEvenIfTheirNamesAreTheSame() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    List<Object> before = inputs(cluster);
+
+    Path roots = company.file("authority.crt");
+    Files.writeString(roots, Files.readString(roots).repeat(2));
+
+    assertThat(inputs(cluster.set("/cluster", cluster.inventory().cluster()))).isNotEqualTo(before);
+  }
+
+  @Test
   void controllersAndClustersWithoutTheseLoginsGetNothing() throws IOException {
     PlanContextBuilder without = company.withoutLogins();
     List<Resource> controller = without.resources("kafka-controller", "node1");

@@ -170,6 +170,13 @@ class LoginChecksTest {
   }
 
   @Test
+  void aClockThatHasDriftedSinceFailsVerify() throws IOException {
+    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Text("-301"));
+    assertThat(trial(company.running(), "kerberos").inVerify().attempt(servers).why())
+        .contains("the clock is 301 s from the KDC's");
+  }
+
+  @Test
   void anOutdatedKeytabIsAnErrorButAKdcThatIsAwayIsNot() throws IOException {
     PlanContextBuilder cluster = company.withLogins();
     servers.answers.put(LoginQuery.KeyAccepted.class, new Answer.Failure("Checksum failed", true));

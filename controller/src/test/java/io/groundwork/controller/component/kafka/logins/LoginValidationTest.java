@@ -53,6 +53,7 @@ class LoginValidationTest {
           kafka/listeners/realm/advertised | 10.0.0.1 | advertises no name
           kafka/listeners/sso/login | password | orders logs in with oauth, but no listener offers that
           kafka/version | 2.8.2 | needs Kafka 3.5 or later
+          kafka-controller/properties | {allow.everyone.if.no.acl.found: true} | would give rights to every token
           kafka/jvm_options | [-Djava.security.krb5.conf=/x] | java.security.krb5 is set
           kafka/properties | {allow.everyone.if.no.acl.found: true} | would give rights to every token
           kafka/properties | {principal.builder.class: com.example.Names} | controllers might not read the names
