@@ -1,0 +1,32 @@
+package io.groundwork.probe;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.QueryDeadline;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of the probe, by the type of query. */
+final class QueryTable {
+  private final Map<Class<?>, Handler<NodeQuery>> handlers = new HashMap<>();
+
+  /** Answers one type of query. */
+  interface Handler<Q> {
+    Answer answer(Q query, QueryDeadline deadline) throws UnansweredException, InterruptedException;
+  }
+
+  <Q extends NodeQuery> void on(Class<Q> type, Handler<Q> handler) {
+    handlers.put(type, (query, deadline) -> handler.answer(type.cast(query), deadline));
+  }
+
+  @Nullable Handler<NodeQuery> handler(NodeQuery query) {
+    return handlers.get(query.getClass());
+  }
+
+  Set<Class<?>> types() {
+    return Set.copyOf(handlers.keySet());
+  }
+}
