@@ -131,6 +131,10 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
   private List<Finding> findings(MirrorRun run, Mirror mirror, MirrorRecord stored, Kind effective)
       throws IOException {
     MirrorReadiness readiness = new MirrorReadiness(mirror, run.context().sessionPool());
+    List<Finding> edited = readiness.ofChangedNames(stored);
+    if (!edited.isEmpty()) {
+      return edited;
+    }
     Failover earlier = stored.failover();
     if (effective == Kind.PLANNED) {
       return readiness.beforeFailover(stored);

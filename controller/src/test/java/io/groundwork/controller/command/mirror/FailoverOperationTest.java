@@ -193,6 +193,15 @@ class FailoverOperationTest {
   }
 
   @Test
+  void anEditOfTheNamesForbidsAFailoverWithoutTheSource() {
+    clusters.answers.put(MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+    clusters.standby.set(MirrorClusters.PROD + "/names", "prefixed");
+
+    assertThat(failOver(Kind.GONE)).isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+  }
+
+  @Test
   void aRemovalDeletesTheRecordBeforeThePositionsSoThatNoInstallCopiesAgain() {
     assertThat(run(new RemoveMirrorOperation("prod", true, UserConsent.GIVEN))).isEqualTo(2);
     assertThat(clusters.changes).isEmpty();

@@ -59,17 +59,18 @@ public record MirrorSettings(
   /** How far a mirror may be behind. */
   public record LagLimit(Duration duration) {
     private static final Duration SHORTEST = Duration.ofSeconds(10);
+ private static final Duration LONGEST = Duration.ofDays(365);
 
     /** The workers store their positions every few seconds, so less cannot be measured. */
     public static LagLimit parse(String text) {
       Duration duration = Durations.parse(text);
       if (duration == null
           || Durations.bothReadings(text) != null
-          || duration.compareTo(SHORTEST) < 0) {
+          || duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
         throw new IllegalArgumentException(
             "'"
                 + text
-                + "' is not a valid lag, expected 10s or more, with the unit s, m, h or d, such as 1m");
+                + "' is not a valid lag, expected 10s to 365d, with the unit s, m, h or d, such as 1m");
       }
       return new LagLimit(duration);
     }
