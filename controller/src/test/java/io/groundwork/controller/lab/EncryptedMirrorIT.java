@@ -108,7 +108,7 @@ class EncryptedMirrorIT {
     sites.standby.remove(MirrorSites.MIRRORS).set(USERS + "/mirror", "{" + READER + "}");
     sites.run(sites.standby, "remove", "--mirror", "prod", "--yes").expectExit(0);
     sites.run(sites.standby, "install").expectExit(0);
-    sites.addWorker(sites.prod);
+    MirrorSites.addWorker(sites.prod);
     sites.prod.set(
         MirrorSites.MIRRORS + "/back",
         "{from: {inventory: standby.yaml, user: mirror}, topics: [orders], groups: [orders-*]}");

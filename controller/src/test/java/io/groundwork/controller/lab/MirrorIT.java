@@ -57,6 +57,10 @@ class MirrorIT {
     }
     source.commit("clicks-far", "clicks", 1000);
     source.commit("audit-far", "audit-eu", 7777);
+    // These copies exist before the mirror. Otherwise they would get codecs that the tests lack.
+    sites.standby.set(
+        "/components/kafka/topics",
+        "{orders: {partitions: 2}, clicks: {partitions: 2}, law.audit-eu: {partitions: 2}}");
     String brokers = "{brokers: '" + MirrorSites.address(sites.prod) + ":9092'}";
     sites
         .standby

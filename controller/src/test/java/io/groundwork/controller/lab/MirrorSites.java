@@ -9,10 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,20 +22,9 @@ final class MirrorSites {
   final HostsYaml prod;
   final HostsYaml standby;
   private final Path folder;
-  private final String workers;
 
   MirrorSites(Lab lab, Path folder) {
     this.folder = folder;
-    String older = Lab.sources().resolve("vagrant/tarballs/older").toString();
-    String archive =
-        RunningCommand.start(Map.of(), List.of(older, "connect", "4.3.1"))
-            .await(LONGEST)
-            .expectExit(0)
-            .text();
-    workers =
-        "{version: 4.3.1, archive: '"
-            + archive
-            + "', heap: 256m, jvm_options: ['-XX:TieredStopAtLevel=1'], properties: {plugin.discovery: service_load}}";
     prod = site(lab, "prod", "node1");
     standby = site(lab, "standby", "node2");
     addWorker(standby);
@@ -49,6 +35,8 @@ final class MirrorSites {
     String address = inventory.get("/hosts/" + node + "/address");
     return inventory
         .set("/cluster", cluster)
+        .set("/components/kafka/jvm_options", "[-XX:TieredStopAtLevel=1]")
+        .set("/components/kafka-controller/jvm_options", "[-XX:TieredStopAtLevel=1]")
         .set("/components/kafka/properties/transaction.state.log.num.partitions", "1")
         .set("/components/kafka/properties/group.initial.rebalance.delay.ms", "0")
         .set(
@@ -60,10 +48,8 @@ final class MirrorSites {
                 + "', roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}}");
   }
 
-  void addWorker(HostsYaml site) {
-    site.set("/components/kafka-connect", workers)
-        .set(
-            "/hosts/" + site.hosts().get(0) + "/roles", "[kafka, kafka-controller, kafka-connect]");
+  static void addWorker(HostsYaml site) {
+    ConnectWorkers.add(site, ConnectWorkers.VERSION, site.hosts());
   }
 
   static String address(HostsYaml site) {
@@ -94,28 +80,17 @@ final class MirrorSites {
   }
 
   CommandOutput run(HostsYaml site, String... arguments) {
-    return start(site, arguments).await(LONGEST);
+    CommandOutput output = start(site, arguments).await(LONGEST);
+    System.out.printf(
+        "%s: %s: exit %d after %d s%n",
+        site.get("/cluster"), String.join(" ", arguments), output.exit(), output.millis() / 1000);
+    return output;
   }
 
   void installBoth() {
     RunningCommand first = start(prod, "install");
     run(standby, "install").expectExit(0);
     first.await(LONGEST).expectExit(0);
-  }
-
-  /**
-   * Runs status until its output passes a test, because MirrorMaker looks for news only now and
-   * then.
-   */
-  CommandOutput awaitStatus(Predicate<String> test) {
-    Instant end = Instant.now().plus(Duration.ofMinutes(2));
-    while (true) {
-      CommandOutput status = run(standby, "status");
-      if (test.test(status.out())) {
-        return status;
-      }
-      assertThat(Instant.now()).as(status.toString()).isBefore(end);
-    }
   }
 
   /** Returns a client with the files that {@code groundwork client} writes for a user. */

@@ -194,7 +194,8 @@ class FailoverOperationTest {
 
   @Test
   void anEditOfTheNamesForbidsAFailoverWithoutTheSource() {
-    clusters.answers.put(MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+    clusters.answers.put(
+        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
     clusters.standby.set(MirrorClusters.PROD + "/names", "prefixed");
 
     assertThat(failOver(Kind.GONE)).isEqualTo(3);

@@ -59,14 +59,15 @@ public record MirrorSettings(
   /** How far a mirror may be behind. */
   public record LagLimit(Duration duration) {
     private static final Duration SHORTEST = Duration.ofSeconds(10);
- private static final Duration LONGEST = Duration.ofDays(365);
+    private static final Duration LONGEST = Duration.ofDays(365);
 
     /** The workers store their positions every few seconds, so less cannot be measured. */
     public static LagLimit parse(String text) {
       Duration duration = Durations.parse(text);
       if (duration == null
           || Durations.bothReadings(text) != null
-          || duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+          || duration.compareTo(SHORTEST) < 0
+          || duration.compareTo(LONGEST) > 0) {
         throw new IllegalArgumentException(
             "'"
                 + text

@@ -59,7 +59,11 @@ public final class MirrorReadiness {
   /** Returns the edit with which a fail-over would look for the copies under other names. */
   public List<Finding> ofChangedNames(MirrorRecord stored) {
     if (!stored.prefix().equals(mirror.selection().prefix())) {
-      add(Level.ERROR, "names has changed since the mirror was installed", "the groups would get no positions in the copies", "Undo that edit.");
+      add(
+          Level.ERROR,
+          "names has changed since the mirror was installed",
+          "the groups would get no positions in the copies",
+          "Undo that edit.");
     }
     return found;
   }
