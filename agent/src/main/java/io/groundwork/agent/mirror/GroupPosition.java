@@ -22,6 +22,11 @@ public record GroupPosition(
     CHECKPOINT,
     /** It is the first offset, because no later one can be proved. */
     BEGINNING,
+    /**
+     * It is the first offset of a topic that the group may not read at all, so nothing counts as a
+     * repeat.
+     */
+    PRECAUTION,
     /** The target lacks unread messages, so every offset would skip some. */
     INCOMPLETE
   }

@@ -75,6 +75,7 @@ public sealed interface MirrorAnswer extends Answer {
     TOPIC_UNKNOWN,
     TOPIC_MISSING,
     TOPIC_RECREATED,
+    TOPIC_FOREIGN,
     COPY_DELETED,
     MORE_PARTITIONS,
     SHORTER_RETENTION,
@@ -113,8 +114,10 @@ public sealed interface MirrorAnswer extends Answer {
    *
    * @param newestMillis the newest timestamp of a copied message; null if there is none
    * @param activeGroups selected groups that have members in the target
+   * @param isReceiving whether the mirror has got anything from its source during the query
    */
-  record Copies(@Nullable Long newestMillis, NameSample activeGroups) implements MirrorAnswer {}
+  record Copies(@Nullable Long newestMillis, NameSample activeGroups, boolean isReceiving)
+      implements MirrorAnswer {}
 
   /** The blocks of a cluster. */
   record Blocks(List<WriteBlock> all) implements MirrorAnswer {}

@@ -97,8 +97,9 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
   record ReadCheckpoints(MirrorRoute route, String libraries, String from, int timeoutMillis)
       implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
 
-  /** Answered with {@link MirrorAnswer.Copies}. */
-  record ReadCopies(ClusterLogin target, MirrorSelection selection, int timeoutMillis)
+  /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
+  record ReadCopies(
+      ClusterLogin target, MirrorSelection selection, int watchedMillis, int timeoutMillis)
       implements MirrorQuery, NodeQuery.ReadOnly {}
 
   /** Commits positions. Answered with {@link Answer.Text}; fails while a group has members. */

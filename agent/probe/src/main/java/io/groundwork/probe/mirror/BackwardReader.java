@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a partition from its end to its start, in portions that grow up to a limit. */
 final class BackwardReader {
-  private static final int FIRST_PORTION = 1000;
+  private static final int FIRST_PORTION = 125;
   private static final int LARGEST_PORTION = 128_000;
 
   /** The committed messages of one partition. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -63,10 +64,24 @@ final class ClusterComparison {
     selection.topics().literals().stream()
         .filter(name -> !topics.containsKey(name))
         .forEach(name -> add(Flaw.TOPIC_UNKNOWN, name));
+    findForeignTopics(topics.keySet(), copies);
     int groups = compareGroups();
     Map<Flaw, NameSample> samples = new TreeMap<>();
     flaws.forEach((flaw, names) -> samples.put(flaw, NameSample.of(names)));
     return new MirrorAnswer.Readiness(topics.size(), groups, backlog, samples);
+  }
+
+  /** Once the source has a topic of the same name, the mirror would write into it. */
+  private void findForeignTopics(Set<String> topics, Map<String, TopicDescription> copies) {
+    for (TopicPartition copy : ClusterClient.partitions(copies.values())) {
+      TopicPartition original =
+          new TopicPartition(copy.topic().substring(selection.prefix().length()), copy.partition());
+      if (!topics.contains(original.topic())
+          && !boundsHere(original).isEmpty()
+          && progress.copied(original) < 0) {
+        add(Flaw.TOPIC_FOREIGN, copy.topic());
+      }
+    }
   }
 
   private void readProgress() throws UnansweredException, InterruptedException {
@@ -173,6 +188,9 @@ final class ClusterComparison {
 
   /** A group needs no position in a topic without copies: MirrorMaker has nothing to translate. */
   private int compareGroups() throws UnansweredException, InterruptedException {
+    // Read first, so that only a group that was rewound lies before its checkpoint.
+    var checkpoints =
+        new MirrorMakerTopics(target, selection).checkpoints(MirrorMakerTopics.RECENT);
     GroupOffsets groups = new GroupOffsets(source);
     var committed = groups.committed(groups.selected(selection), selection::hasTopic);
     var arrived =
@@ -187,7 +205,14 @@ final class ClusterComparison {
               .getOrDefault(group, Map.of())
               .keySet()
               .forEach(each -> topics.remove(each.topic()));
-          if (!topics.isEmpty()) {
+          var own = checkpoints.getOrDefault(group, Map.of());
+          boolean isRewound =
+              offsets.entrySet().stream()
+                  .anyMatch(
+                      each ->
+                          Stream.ofNullable(own.get(here(each.getKey())))
+                              .anyMatch(last -> last.source() > each.getValue().offset()));
+          if (!topics.isEmpty() || isRewound) {
             add(Flaw.GROUP_MISSING, group);
           }
         });

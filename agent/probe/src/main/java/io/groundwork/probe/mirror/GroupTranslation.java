@@ -11,16 +11,16 @@ import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import io.groundwork.probe.mirror.MirrorMakerTopics.Checkpoint;
 import io.groundwork.probe.mirror.OffsetTranslation.Place;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -34,6 +34,11 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
   private static final int PAGE_MILLIS = 30_000;
   private static final int POSITION_BYTES = 30;
 
+  /**
+   * Beyond so many groups times partitions, a group is set only in the topics of its checkpoints.
+   */
+  private static final int MOST_PRECAUTIONS = 100_000;
+
   /** Finds the positions in one partition. */
   private interface Finder {
     List<GroupPosition> find(TopicPartition partition) throws UnansweredException;
@@ -43,39 +48,26 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
   MirrorAnswer.Positions byComparing(
       ClusterClient source, MirrorProgress progress, MirrorQuery.Translate query)
       throws UnansweredException, InterruptedException {
-    GroupOffsets groups = new GroupOffsets(source);
-    Map<TopicPartition, Map<String, OffsetAndMetadata>> readers = new HashMap<>();
-    groups
-        .committed(groups.selected(selection), selection::hasTopic)
-        .forEach(
-            (group, offsets) ->
-                offsets.forEach(
-                    (partition, offset) ->
-                        readers
-                            .computeIfAbsent(partition, each -> new TreeMap<>())
-                            .put(group, offset)));
+    var readers = readers(source, selection::hasTopic);
+    var readersHere = readers(target, selection::writes);
+    Map<TopicPartition, Set<String>> outdated = outdated(readers, readersHere);
     SortedMap<String, TopicDescription> topics = source.topics(selection::hasTopic);
     SortedMap<String, TopicDescription> copies = target.topics(selection::writes);
     Map<TopicPartition, Bounds> sourceBounds = source.bounds(topics.values());
     Map<TopicPartition, Bounds> targetBounds = target.bounds(copies.values());
-    Map<String, TopicRetention> kept = source.retentions(topics.keySet());
-    Map<String, TopicRetention> keptHere = target.retentions(copies.keySet());
+    Set<String> compacted = compacted(source, topics.keySet());
+    Set<String> compactedHere = compacted(target, copies.keySet());
     return page(
-        readers.keySet(),
+        targetBounds.keySet(),
         query.from(),
-        partition -> {
-          TopicPartition copy =
-              new TopicPartition(selection.prefix() + partition.topic(), partition.partition());
+        copy -> {
+          TopicPartition partition = original(copy);
+          Bounds here = Objects.requireNonNull(targetBounds.get(copy));
           Bounds there = sourceBounds.get(partition);
-          Bounds here = targetBounds.get(copy);
-          if (there == null || here == null) {
-            // The topic is deleted, or has not arrived, which keeps a fail-over waiting.
+          if (there == null) {
             return List.of();
           }
-          boolean isCompacted =
-              Objects.requireNonNull(kept.get(partition.topic())).isCompacted()
-                  && Objects.requireNonNull(keptHere.get(copy.topic())).isCompacted();
-          Map<String, OffsetAndMetadata> offsets = Objects.requireNonNull(readers.get(partition));
+          Map<String, OffsetAndMetadata> offsets = readers.getOrDefault(partition, Map.of());
           Map<Long, Place> places =
               new OffsetTranslation(
                       new BackwardReader(
@@ -83,58 +75,136 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
                           there.start(),
                           Math.min(there.end(), progress.copied(partition) + 1)),
                       new BackwardReader(target.log(copy, true), here.start(), here.end()),
-                      isCompacted ? OffsetTranslation.MOST_KEYS : 0,
+                      compacted.contains(partition.topic()) && compactedHere.contains(copy.topic())
+                          ? OffsetTranslation.MOST_KEYS
+                          : 0,
                       query.isCopying())
                   .of(offsets.values().stream().map(OffsetAndMetadata::offset).toList());
           List<GroupPosition> positions = new ArrayList<>();
           offsets.forEach(
-              (group, offset) ->
-                  positions.add(
-                      position(
-                          group,
-                          copy,
-                          offset.metadata(),
-                          Objects.requireNonNull(places.get(offset.offset())))));
+              (group, offset) -> {
+                Place place = Objects.requireNonNull(places.get(offset.offset()));
+                OffsetAndMetadata present = readersHere.getOrDefault(copy, Map.of()).get(group);
+                // Consumers that have moved early read again what they have read here.
+                long read =
+                    present == null || query.isCopying()
+                        ? 0
+                        : Math.max(0, present.offset() - place.offset());
+                positions.add(
+                    position(
+                        group,
+                        copy,
+                        offset.metadata(),
+                        new Place(place.offset(), place.repeats() + read, place.basis())));
+              });
+          outdated
+              .getOrDefault(copy, Set.of())
+              .forEach(
+                  group ->
+                      positions.add(
+                          position(group, copy, "", place(null, OffsetPairs.NONE, here))));
           return positions;
         });
   }
 
+  /** Returns the offsets of the selected groups in a cluster, by partition and group. */
+  private Map<TopicPartition, Map<String, OffsetAndMetadata>> readers(
+      ClusterClient cluster, Predicate<String> topics)
+      throws UnansweredException, InterruptedException {
+    GroupOffsets groups = new GroupOffsets(cluster);
+    Map<TopicPartition, Map<String, OffsetAndMetadata>> readers = new HashMap<>();
+    groups
+        .committed(groups.selected(selection), topics)
+        .forEach(
+            (group, offsets) ->
+                offsets.forEach(
+                    (partition, offset) ->
+                        readers
+                            .computeIfAbsent(partition, each -> new TreeMap<>())
+                            .put(group, offset)));
+    return readers;
+  }
+
+  /**
+   * Finds the offsets that MirrorMaker has copied and that the source has deleted since, perhaps to
+   * read again.
+   */
+  private Map<TopicPartition, Set<String>> outdated(
+      Map<TopicPartition, Map<String, OffsetAndMetadata>> there,
+      Map<TopicPartition, Map<String, OffsetAndMetadata>> here)
+      throws UnansweredException, InterruptedException {
+    Map<TopicPartition, Set<String>> onlyHere = new HashMap<>();
+    here.forEach(
+        (copy, offsets) ->
+            offsets.keySet().stream()
+                .filter(group -> !there.getOrDefault(original(copy), Map.of()).containsKey(group))
+                .forEach(
+                    group -> onlyHere.computeIfAbsent(copy, each -> new TreeSet<>()).add(group)));
+    if (!onlyHere.isEmpty()) {
+      var checkpoints = new MirrorMakerTopics(target, selection).checkpoints(Long.MAX_VALUE);
+      onlyHere.forEach(
+          (copy, groups) ->
+              groups.removeIf(
+                  group -> !checkpoints.getOrDefault(group, Map.of()).containsKey(copy)));
+    }
+    return onlyHere;
+  }
+
+  private static Set<String> compacted(ClusterClient cluster, Set<String> topics)
+      throws UnansweredException, InterruptedException {
+    Map<String, TopicRetention> retentions = cluster.retentions(topics);
+    retentions.values().removeIf(each -> !each.isCompacted());
+    return retentions.keySet();
+  }
+
+  private TopicPartition original(TopicPartition copy) {
+    return new TopicPartition(
+        copy.topic().substring(selection.prefix().length()), copy.partition());
+  }
+
   /**
    * Uses the checkpoints. A group may have read on since, so all later messages count as repeats.
-   * It begins at the first offset in the other partitions of the same topics.
+   * MirrorMaker writes none for an offset before its oldest pair, so a group begins at the first
+   * offset wherever it has none.
    */
   MirrorAnswer.Positions byCheckpoints(String from)
       throws UnansweredException, InterruptedException {
     MirrorMakerTopics notes = new MirrorMakerTopics(target, selection);
-    SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints = notes.checkpoints();
+    SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints =
+        notes.checkpoints(Long.MAX_VALUE);
+    selection.groups().literals().stream()
+        .filter(selection::hasGroup)
+        .forEach(group -> checkpoints.putIfAbsent(group, Map.of()));
     Map<TopicPartition, OffsetPairs> pairs = notes.pairs();
     Map<TopicPartition, Bounds> bounds = target.bounds(target.topics(selection::writes).values());
-    Map<String, SortedSet<String>> readers = new HashMap<>();
+    Map<String, Set<String>> readers = new HashMap<>();
     checkpoints.forEach(
         (group, own) ->
             own.keySet()
                 .forEach(
                     each ->
                         readers
-                            .computeIfAbsent(each.topic(), topic -> new TreeSet<>())
+                            .computeIfAbsent(each.topic(), topic -> new HashSet<>())
                             .add(group)));
+    boolean takesPrecautions = (long) checkpoints.size() * bounds.size() <= MOST_PRECAUTIONS;
     return page(
         bounds.keySet(),
         from,
         copy -> {
-          TopicPartition original =
-              new TopicPartition(
-                  copy.topic().substring(selection.prefix().length()), copy.partition());
+          Bounds here = Objects.requireNonNull(bounds.get(copy));
           List<GroupPosition> positions = new ArrayList<>();
-          for (String group : readers.getOrDefault(copy.topic(), Collections.emptySortedSet())) {
-            Checkpoint last = Objects.requireNonNull(checkpoints.get(group)).get(copy);
-            Place place =
-                place(
-                    last,
-                    pairs.getOrDefault(original, OffsetPairs.NONE),
-                    Objects.requireNonNull(bounds.get(copy)));
-            positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
-          }
+          checkpoints.forEach(
+              (group, own) -> {
+                Checkpoint last = own.get(copy);
+                if (own.isEmpty() || readers.getOrDefault(copy.topic(), Set.of()).contains(group)) {
+                  Place place =
+                      place(last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
+                  positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
+                } else if (takesPrecautions && !here.isEmpty()) {
+                  positions.add(
+                      position(group, copy, "", new Place(here.start(), 0, Basis.PRECAUTION)));
+                }
+              });
           return positions;
         });
   }

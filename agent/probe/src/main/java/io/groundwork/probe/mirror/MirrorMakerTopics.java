@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -14,22 +15,20 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Reads the topics in which MirrorMaker notes its pairs of offsets and its checkpoints. */
 record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
-  /** Takes a few seconds, and covers some 50 million copied messages. */
-  private static final int MOST_PAIRS = 500_000;
+  /**
+   * So many records take a few seconds to read. As pairs, they cover some 50 million copied
+   * messages.
+   */
+  static final int RECENT = 500_000;
 
   /** The position of a group in the source, and MirrorMaker's translation of it. */
   record Checkpoint(long source, long target, String metadata) {}
 
   /** Returns the latest pairs by the partition of the source. */
   Map<TopicPartition, OffsetPairs> pairs() throws UnansweredException, InterruptedException {
-    Map<TopicPartition, ClusterClient.Bounds> ranges =
-        new HashMap<>(bounds(selection.pairsTopic()));
-    ranges.replaceAll(
-        (partition, all) ->
-            new ClusterClient.Bounds(Math.max(all.start(), all.end() - MOST_PAIRS), all.end()));
     Map<TopicPartition, OffsetPairs> pairs = new HashMap<>();
     read(
-        ranges,
+        last(selection.pairsTopic(), RECENT),
         (key, value) ->
             pairs
                 .computeIfAbsent(partition(key), partition -> new OffsetPairs(new ArrayList<>()))
@@ -38,12 +37,16 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
     return pairs;
   }
 
-  /** Returns the last checkpoints of the selected groups, by group and partition of the target. */
-  SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints()
+  /**
+   * Returns the last checkpoints of the selected groups, by group and partition of the target.
+   *
+   * @param most how many of the topic's last records to read
+   */
+  SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints(long most)
       throws UnansweredException, InterruptedException {
     SortedMap<String, Map<TopicPartition, Checkpoint>> groups = new TreeMap<>();
     read(
-        bounds(selection.checkpointsTopic()),
+        last(selection.checkpointsTopic(), most),
         (key, value) -> {
           String group = text(key);
           TopicPartition partition = partition(key);
@@ -60,9 +63,23 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
     return groups;
   }
 
-  private Map<TopicPartition, ClusterClient.Bounds> bounds(String topic)
+  /** Returns a number that grows whenever the mirror has received something from its source. */
+  long progress() throws UnansweredException, InterruptedException {
+    var both =
+        target.topics(Set.of(selection.pairsTopic(), selection.checkpointsTopic())::contains);
+    return target.bounds(both.values()).values().stream()
+        .mapToLong(ClusterClient.Bounds::end)
+        .sum();
+  }
+
+  private Map<TopicPartition, ClusterClient.Bounds> last(String topic, long most)
       throws UnansweredException, InterruptedException {
-    return target.bounds(target.topics(topic::equals).values());
+    Map<TopicPartition, ClusterClient.Bounds> ranges =
+        target.bounds(target.topics(topic::equals).values());
+    ranges.replaceAll(
+        (partition, all) ->
+            new ClusterClient.Bounds(Math.max(all.start(), all.end() - most), all.end()));
+    return ranges;
   }
 
   private void read(

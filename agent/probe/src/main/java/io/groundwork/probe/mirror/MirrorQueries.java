@@ -247,6 +247,9 @@ public record MirrorQueries(QueryDeadline deadline) {
     return in(
         query.target(),
         target -> {
+          MirrorMakerTopics notes = new MirrorMakerTopics(target, selection);
+          long before = notes.progress();
+          Thread.sleep(query.watchedMillis());
           AtomicLong latest = new AtomicLong(-1);
           boolean unused =
               new AdminPages(target.admin(), deadline)
@@ -259,8 +262,8 @@ public record MirrorQueries(QueryDeadline deadline) {
           GroupOffsets groups = new GroupOffsets(target);
           return new MirrorAnswer.Copies(
               newest < 0 ? null : newest,
-              NameSample.of(
-                  groups.active(groups.selected(selection), Set.of(), selection::writes)));
+              NameSample.of(groups.active(groups.selected(selection), Set.of(), selection::writes)),
+              notes.progress() != before);
         });
   }
 

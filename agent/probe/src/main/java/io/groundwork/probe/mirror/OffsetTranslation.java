@@ -76,7 +76,13 @@ final class OffsetTranslation {
       } else if (offset < source.start() && target.peek(0) != null) {
         // The target still has messages that the source has deleted, and some may be unread.
         places.put(offset, beginning(paired, Basis.BEGINNING));
-      } else if (isUnknown) {
+      } else if (source.end() == 0) {
+        // Nothing was copied, so all messages are those of producers that have moved already.
+        places.put(
+            offset,
+            ignoresTail ? new Place(position, 0, Basis.COMPARED) : beginning(0, Basis.COMPARED));
+      } else if (isUnknown || (paired == 0 && !ignoresTail && source.peek(0) != null)) {
+        // A group at the end continues after the last copy, which such messages may follow.
         waiting.put(offset, paired);
       } else {
         places.put(offset, new Place(position, passed - paired, Basis.COMPARED));
@@ -102,6 +108,9 @@ final class OffsetTranslation {
     if (mayBeMissing(message)) {
       LoggedMessage copy = target.peek(0);
       if (copy != null && copy.isSameAs(message)) {
+        if (paired == 0 && !isUnknown) {
+          settleAfter(copy);
+        }
         pair(Objects.requireNonNull(target.take(0)));
       } else {
         isUnknown = true;

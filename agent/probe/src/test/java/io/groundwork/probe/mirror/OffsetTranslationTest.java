@@ -161,6 +161,23 @@ class OffsetTranslationTest {
   }
 
   @Test
+  void aGroupAtTheEndGetsWhatProducersHaveWrittenToTheTargetAlready() throws UnansweredException {
+    List<LoggedMessage> target = numbered(0, 12);
+    for (int copied : List.of(0, 10)) {
+      var translation =
+          new OffsetTranslation(
+              SimulatedMirror.reader(target, 0, copied),
+              SimulatedMirror.reader(target, 0, 12),
+              0,
+              false);
+
+      assertThat(translation.of(List.of((long) copied)).values())
+          .extracting(Place::offset)
+          .containsExactly((long) copied);
+    }
+  }
+
+  @Test
   void aTargetThatLacksAnUnreadMessageIsNamed() throws UnansweredException {
     List<LoggedMessage> source = numbered(0, 10);
 

@@ -4,7 +4,6 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
-import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.controller.component.NodeQueries;
@@ -15,14 +14,13 @@ import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -186,7 +184,7 @@ final class FailoverSequence {
       run.context()
           .stopAtError(new MirrorReadiness(mirror, nodeQueries).beforeFailoverWithoutSource());
     }
-    run.apply(phases.emptyGroups());
+    run.apply(phases.silence());
     begin();
     run.apply(phases.stop());
     List<GroupPosition> positions = mirror.checkpoints(nodeQueries);
@@ -197,7 +195,7 @@ final class FailoverSequence {
   }
 
   private void reportLastCopy() throws IOException {
-    Long newest = mirror.copies(nodeQueries).newestMillis();
+    Long newest = mirror.copies(Duration.ZERO, nodeQueries).newestMillis();
     run.note(
         newest == null
             ? "no message has been copied"
@@ -207,12 +205,12 @@ final class FailoverSequence {
   }
 
   private void reportCheckpoints(GroupCosts costs) {
-    SortedSet<String> groups = new TreeSet<>(costs.groups());
-    groups.addAll(mirror.selection().groups().literals());
-    groups.forEach(group -> run.note("group " + group + " " + costs.describe(group)));
-    if (mirror.selection().groups().all().stream().anyMatch(NamePatterns::isPrefix)) {
-      run.note("any other group " + costs.describe(""));
-    }
+    report(costs);
+    run.note("a group that is not named here starts where its auto.offset.reset says");
+  }
+
+  private void report(GroupCosts costs) {
+    costs.groups().forEach(group -> run.note("group " + group + " " + costs.describe(group)));
   }
 
   private void begin() {
@@ -236,36 +234,46 @@ final class FailoverSequence {
     run.apply(phases.setGroups(positions, Objects.requireNonNull(begun)).toArray(Phase[]::new));
   }
 
-  /** Where nothing blocks the source, a producer may have written after the last look. */
-  private void finish(List<GroupPosition> positions) throws IOException {
-    MirrorAnswer.Backlog late = mirror.backlog(nodeQueries);
+  private void finish(List<GroupPosition> positions) {
     setGroups(positions);
     GroupCosts costs = new GroupCosts(positions);
-    costs.groups().forEach(group -> run.note("group " + group + " " + costs.describe(group)));
-    String check = "mirror " + mirror.name();
-    if (late.messages() > 0) {
-      run.context()
-          .report(
-              Finding.error(
-                  null,
-                  check,
-                  "the source has received "
-                      + Mirror.messages(late.messages())
-                      + " in "
-                      + late.topics()
-                      + " since the mirror stopped",
-                  "they are not in this cluster",
-                  "Move their producers, and send these messages again."));
-    }
+    report(costs);
     if (!costs.incomplete().isEmpty()) {
-      run.context()
-          .report(
-              Finding.error(
-                  null,
-                  check,
-                  "this cluster lacks messages that groups have not read: " + costs.incomplete(),
-                  "they begin at its first offset",
-                  "Read these messages in the source."));
+      report(
+          Level.ERROR,
+          "this cluster lacks messages that groups have not read: " + costs.incomplete(),
+          "they begin at its first offset",
+          "Read these messages in the source.");
     }
+    reportLateMessages();
+  }
+
+  /** Where nothing blocks the source, a producer may have written after the last look. */
+  private void reportLateMessages() {
+    try {
+      MirrorAnswer.Backlog late = mirror.backlog(nodeQueries);
+      if (late.messages() > 0) {
+        report(
+            Level.ERROR,
+            "the source has received "
+                + Mirror.messages(late.messages())
+                + " in "
+                + late.topics()
+                + " since the mirror stopped",
+            "they are not in this cluster",
+            "Move their producers, and send these messages again.");
+      }
+    } catch (IOException e) {
+      report(
+          Level.WARNING,
+          "the source was not asked for messages that came after the stop",
+          String.valueOf(e.getMessage()),
+          "Make sure that no producer uses it.");
+    }
+  }
+
+  private void report(Level level, String seen, String why, String next) {
+    run.context()
+        .report(new Finding(null, "mirror " + mirror.name(), level, seen, why, next, false));
   }
 }

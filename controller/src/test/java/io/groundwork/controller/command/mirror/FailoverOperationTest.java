@@ -168,6 +168,10 @@ class FailoverOperationTest {
     clusters.answers.put(
         MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
     assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+    clusters.answers.put(
+        MirrorQuery.ReadCopies.class, new MirrorAnswer.Copies(1000L, NameSample.NONE, true));
+    assertThat(failOver(Kind.GONE)).as("while other brokers deliver").isEqualTo(3);
+    clusters.answers.remove(MirrorQuery.ReadCopies.class);
     assertThat(clusters.changes).isEmpty();
 
     assertThat(failOver(Kind.GONE)).isZero();

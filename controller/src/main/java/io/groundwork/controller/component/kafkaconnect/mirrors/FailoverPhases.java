@@ -99,18 +99,21 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
   }
 
   /**
-   * Waits until the groups have no members in the receiving cluster, whose offsets would be fixed.
+   * Waits until the mirror receives nothing, and the groups have no members in the receiving
+   * cluster.
    */
-  public Phase emptyGroups() {
-    return gate(
-        "Clients",
-        new FailoverGate(
-            "groups are empty",
-            false,
-            nodeQueries ->
-                verdict(
-                    consumersHere(mirror.copies(nodeQueries).activeGroups()),
-                    "no members in this cluster")));
+  public Phase silence() {
+    return gate("Clients", new FailoverGate("mirror and groups are idle", true, this::isSilent));
+  }
+
+  /** The source may live on in brokers that the inventory does not list. */
+  private Verdict isSilent(NodeQueries nodeQueries) throws IOException {
+    MirrorAnswer.Copies copies = mirror.copies(WATCHED, nodeQueries);
+    return copies.isReceiving()
+        ? new Verdict.NotYet(
+            "the mirror still receives from the source, through other brokers than those in 'from'")
+        : verdict(
+            consumersHere(copies.activeGroups()), "nothing arrives, and no group has members here");
   }
 
   /** Waits until every topic has arrived with its last message. */

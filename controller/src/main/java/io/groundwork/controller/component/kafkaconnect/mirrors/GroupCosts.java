@@ -43,18 +43,24 @@ public final class GroupCosts {
     NameSample lacking = partitions(own, Basis.INCOMPLETE);
     NameSample fromStart =
         partitions(own.stream().filter(each -> each.repeats() > 0).toList(), Basis.BEGINNING);
-    String most =
-        "repeats at most "
-            + Mirror.messages(repeats)
-            + (fromStart.isEmpty() ? "" : ", and reads " + fromStart + " from the beginning");
     if (!lacking.isEmpty()) {
       return "misses unread messages that this cluster lacks in " + lacking;
-    } else if (own.stream().anyMatch(each -> each.basis() == Basis.CHECKPOINT)) {
-      return "continues at its last checkpoint, and " + most;
     }
-    return repeats == 0
-        ? "continues at exactly its next unread message, and repeats 0 messages"
-        : most + ", because the logs differ after a crash of the mirror, compaction or retention";
+    String most = "repeats at most " + Mirror.messages(repeats);
+    if (!fromStart.isEmpty()) {
+      most += "; it reads " + fromStart + " from the beginning";
+    }
+    if (own.stream().anyMatch(each -> each.basis() == Basis.CHECKPOINT)) {
+      boolean hasOthers = !partitions(own, Basis.PRECAUTION).isEmpty();
+      return "continues at its last checkpoint, and "
+          + most
+          + (hasOthers ? "; if it reads other mirrored topics, it gets all of them" : "");
+    } else if (repeats == 0) {
+      return "continues at exactly its next unread message, and repeats 0 messages";
+    }
+    return fromStart.isEmpty()
+        ? most + ", because of a crash of the mirror, compaction, or clients that have moved early"
+        : most;
   }
 
   private static NameSample partitions(List<GroupPosition> positions, Basis basis) {

@@ -188,9 +188,12 @@ public final class Mirror {
         MirrorAnswer.Backlog.class);
   }
 
-  public MirrorAnswer.Copies copies(NodeQueries nodeQueries) throws IOException {
+  public MirrorAnswer.Copies copies(Duration watched, NodeQueries nodeQueries) throws IOException {
     return MirrorAnswer.require(
-        nodeQueries.ask(host(), new MirrorQuery.ReadCopies(route.target(), selection(), MILLIS)),
+        nodeQueries.ask(
+            host(),
+            new MirrorQuery.ReadCopies(
+                route.target(), selection(), (int) watched.toMillis(), MILLIS)),
         MirrorAnswer.Copies.class);
   }
 

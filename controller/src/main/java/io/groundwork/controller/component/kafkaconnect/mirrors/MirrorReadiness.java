@@ -172,6 +172,11 @@ public final class MirrorReadiness {
               "topics that were created again in the source: " + names,
               "the copy mixes old and new messages, and may lack some",
               startAgain());
+      case TOPIC_FOREIGN ->
+          warn(
+              "selected topics with messages of their own here: " + names,
+              "once the source has such a topic, the mirror mixes its copies with them",
+              "Delete them here, or select less.");
       case COPY_DELETED ->
           add(
               Level.ERROR,
@@ -201,8 +206,8 @@ public final class MirrorReadiness {
       case GROUP_MISSING ->
           warn(
               "groups that have not arrived: " + names,
-              "if the source is lost now, they have no position here",
-              "Wait 20 s. A group that is far behind arrives when it has read on; a planned fail-over does not need that.");
+              "if the source is lost now, they have no usable position here",
+              "Wait 20 s. A group that is far behind, or was rewound, arrives when it has read on; a planned fail-over does not need that.");
     }
   }
 

@@ -167,7 +167,7 @@ public final class MirrorClusters implements NodeQueries {
     } else if (query instanceof MirrorQuery.ReadCheckpoints) {
       return positions(1234, Basis.CHECKPOINT);
     } else if (query instanceof MirrorQuery.ReadCopies) {
-      return new MirrorAnswer.Copies(1000L, NameSample.NONE);
+      return new MirrorAnswer.Copies(1000L, NameSample.NONE, false);
     } else if (query instanceof MirrorQuery.CheckPositions) {
       return new Answer.Text("read back");
     } else if (query instanceof TopicQuery.Describe) {
