@@ -63,7 +63,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
           "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
     }
     for (KafkaClientComponent client : KafkaClientComponent.all(planContext.inventory())) {
-      Refusal refusal = client.deletionBlockedBy(planContext, topic);
+      Refusal refusal = client.deletionBlockedBy(planContext, topic, context.sessionPool());
       if (refusal != null) {
         throw context.refuse(refusal.failure(null));
       }

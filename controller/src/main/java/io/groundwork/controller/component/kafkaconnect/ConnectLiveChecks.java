@@ -17,6 +17,7 @@ import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
 import io.groundwork.controller.component.kafkaconnect.plugins.LoadedPlugins;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
+import io.groundwork.controller.component.kafkaconnect.worker.UnlistedWorkers;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,11 @@ record ConnectLiveChecks(
     plugins.review(nodeQueries, findings);
     new ConnectorReview(new Connectors(planContext, workers, wanted), nodeQueries, findings)
         .checkChanges(drifted, plugins.changesClasses());
+  }
+
+  @Override
+  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
+    UnlistedWorkers.check(workers, nodeQueries, findings);
   }
 
   @Override

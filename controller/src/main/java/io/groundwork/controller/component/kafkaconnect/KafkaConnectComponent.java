@@ -12,11 +12,13 @@ import io.groundwork.controller.component.MemberComponent.Metrics;
 import io.groundwork.controller.component.MemberComponent.Panel;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.KafkaTransitions;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
@@ -31,10 +33,10 @@ import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnecto
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorAlerts;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorConnectors;
-import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorRemoval;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorValidation;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
+import io.groundwork.controller.component.kafkaconnect.worker.UnlistedWorkers;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerPhases;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerRecovery;
@@ -161,21 +163,20 @@ public final class KafkaConnectComponent
             .collect(Collectors.toMap(WorkerTopic::topic, each -> each.settings(inventory)));
   }
 
-  /** Workers whose role was taken out of the inventory still need their topics while they run. */
   @Override
-  public @Nullable Refusal deletionBlockedBy(PlanContext planContext, String topic) {
-    boolean hasWorkers =
-        !planContext.inventory().with(NAME).isEmpty()
-            || planContext.facts().values().stream().anyMatch(Worker::isRunning);
+  public @Nullable Refusal deletionBlockedBy(
+      PlanContext planContext, String topic, NodeQueries nodeQueries) {
     return WorkerTopic.named(topic)
-        .filter(each -> hasWorkers)
-        .map(
-            each ->
-                new Refusal(
-                    "topic " + topic + " not deleted",
-                    "Kafka Connect keeps " + each.content() + " in it",
-                    "To give Connect up, first run 'groundwork reset --only kafka-connect', and delete the role from the inventory."))
-        .orElse(MirrorRemoval.deletionBlockedBy(planContext.inventory(), topic));
+        .filter(each -> hasWorkers(planContext, nodeQueries))
+        .map(WorkerTopic::deletionRefusal)
+        .orElse(null);
+  }
+
+  /** Workers that were taken out of the inventory still need their topics while they run. */
+  private static boolean hasWorkers(PlanContext planContext, NodeQueries nodeQueries) {
+    return !planContext.inventory().with(NAME).isEmpty()
+        || Brokers.of(planContext).stream()
+            .anyMatch(brokers -> !UnlistedWorkers.find(brokers, List.of(), nodeQueries).isEmpty());
   }
 
   @Override

@@ -15,8 +15,10 @@ import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.metrics.MonitoringFiles;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Inventory;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,14 +133,35 @@ class KafkaConnectComponentTest {
   @Test
   void aTopicCanBeDeletedOnlyWhenNoWorkerIsListedOrRuns() {
     String topic = "groundwork-connect-configs";
-    assertThat(component.deletionBlockedBy(hosts.planContext(), "orders")).isNull();
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic)).isNotNull();
+    assertThat(component.deletionBlockedBy(hosts.planContext(), "orders", cluster)).isNull();
+    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNotNull();
 
-    cluster.start().hosts.set("/hosts/c1/roles", "[]").remove("/hosts/c2");
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic)).isNotNull();
+    startBroker();
+    cluster.start().hosts.remove("/hosts/c1").remove("/hosts/c2");
+    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNotNull();
 
-    hosts.facts("c1").withoutListeners();
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic)).isNull();
+    cluster.members.clear();
+    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNull();
+  }
+
+  @Test
+  void aWorkerThatRunsWithoutItsRoleIsAnError() {
+    startBroker();
+    cluster.start();
+    assertThat(FindingText.errors(hosts.checkEdits(NAME, cluster))).isEmpty();
+
+    hosts.set("/hosts/c2/roles", "[]");
+
+    assertThat(FindingText.errors(hosts.checkEdits(NAME, cluster)))
+        .extracting(Finding::seen)
+        .containsExactly("workers of Kafka Connect run that the inventory lacks: " + TwoWorkers.C2);
+  }
+
+  private void startBroker() {
+    hosts
+        .facts("node1")
+        .file(ServiceStartRecord.path("kafka.service"), "-cp /opt/kafka/4.4.0/libs/*")
+        .listener(9092, "kafka.service");
   }
 
   @Test

@@ -38,6 +38,7 @@ public final class TwoWorkers implements NodeQueries {
   public final Map<String, List<String>> loaded = new TreeMap<>();
 
   public boolean isRebalancing;
+  public boolean answersRest = true;
   public Answer scan = new Answer.Text("not checked");
 
   public TwoWorkers() {
@@ -92,7 +93,7 @@ public final class TwoWorkers implements NodeQueries {
   public Answer ask(String host, NodeQuery.ReadOnly query) {
     if (query instanceof KafkaQuery.Members) {
       return new Answer.Members(isRebalancing, Map.copyOf(members));
-    } else if (query instanceof ConnectQuery.Connectors) {
+    } else if (query instanceof ConnectQuery.Connectors && answersRest) {
       return new ConnectAnswer.Connectors(new TreeMap<>(connectors));
     } else if (query instanceof ConnectQuery.Plugins) {
       return new ConnectAnswer.Plugins(

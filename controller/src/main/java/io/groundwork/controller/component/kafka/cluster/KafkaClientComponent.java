@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Inventory;
@@ -16,7 +17,8 @@ public interface KafkaClientComponent extends Component {
   Map<String, TopicSettings> topics(Inventory inventory);
 
   /** Returns why a topic must not be deleted, and what to do instead; null if it may. */
-  @Nullable Refusal deletionBlockedBy(PlanContext planContext, String topic);
+  @Nullable Refusal deletionBlockedBy(
+      PlanContext planContext, String topic, NodeQueries nodeQueries);
 
   static List<KafkaClientComponent> all(Inventory inventory) {
     return Components.of(inventory).stream()

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.RestCertificates;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
@@ -25,8 +26,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One worker of Kafka Connect, with the facts of its host. */
-public record Worker(Host host, WorkerRelease release, Login login, Facts facts) {
+/**
+ * One worker of Kafka Connect, with the facts of its host.
+ *
+ * @param renewal another number gives it another password and key
+ */
+public record Worker(Host host, WorkerRelease release, Login login, int renewal, Facts facts) {
   /** The name of the component, of its user, and of its unit without the extension. */
   public static final String NAME = "kafka-connect";
 
@@ -55,6 +60,8 @@ public record Worker(Host host, WorkerRelease release, Login login, Facts facts)
   /** The time limit of a question. A worker gives up on its own health check after 10 s. */
   public static final int MILLIS = 12_000;
 
+  private static final String RENEWAL = "groundwork.renewal";
+
   private static final Pattern LISTENER =
       Pattern.compile("(?<scheme>https?)://\\[?(?<host>[^\\[\\]]+)]?:(?<port>[0-9]{1,5})");
 
@@ -72,7 +79,11 @@ public record Worker(Host host, WorkerRelease release, Login login, Facts facts)
   public static Worker of(PlanContext planContext, Host host) {
     Inventory inventory = planContext.inventory();
     return new Worker(
-        host, WorkerRelease.of(inventory, host), Login.of(inventory), planContext.facts(host));
+        host,
+        WorkerRelease.of(inventory, host),
+        Login.of(inventory),
+        RestCertificates.renewal(inventory),
+        planContext.facts(host));
   }
 
   public static ConnectSettings settings(Host host) {
@@ -117,11 +128,6 @@ public record Worker(Host host, WorkerRelease release, Login login, Facts facts)
 
   /** Checks whether it listened when the facts were read. */
   public boolean isRunning() {
-    return isRunning(facts);
-  }
-
-  /** Checks the same for any host. */
-  public static boolean isRunning(Facts facts) {
     return facts.listeners().stream().anyMatch(listener -> listener.unit().equals(UNIT));
   }
 
@@ -147,10 +153,18 @@ public record Worker(Host host, WorkerRelease release, Login login, Facts facts)
     return Stream.of(endpoint(), runningEndpoint()).distinct().toList();
   }
 
-  /** Checks whether it runs with another login than the inventory's. */
+  /** Checks whether it runs with another login or password than the inventory's. */
   public boolean changesLogin() {
+    ServiceStartRecord record = ServiceStartRecord.of(facts, UNIT);
+    String started = record == null ? null : record.property(RENEWAL);
     return isRunning()
-        && !Objects.equals(endpoint().certificate(), runningEndpoint().certificate());
+        && (!Objects.equals(endpoint().certificate(), runningEndpoint().certificate())
+            || (started != null && !started.equals(String.valueOf(renewal))));
+  }
+
+  /** Returns the JVM options that record its login in the unit. Kafka ignores them. */
+  public List<String> loginOptions() {
+    return login == Login.SCRAM ? List.of("-D" + RENEWAL + "=" + renewal) : List.of();
   }
 
   /** Returns the address of its REST port, with http or https. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafkaconnect.cluster;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,12 @@ public enum WorkerTopic {
     return word + ".storage.";
   }
 
-  /** Says what it holds. */
-  public String content() {
-    return content;
+  /** Returns the answer to a user who wants to delete it while there are workers. */
+  public Refusal deletionRefusal() {
+    return new Refusal(
+        "topic " + topic() + " not deleted",
+        "Kafka Connect keeps " + content + " in it",
+        "To give Connect up, first run 'groundwork reset --only kafka-connect', and delete the role from the inventory.");
   }
 
   /** Returns its settings. kafka.topics may give it other replicas, and a minimum in sync. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.worker;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -26,11 +27,7 @@ record WorkerGroup(Answer.Members members) {
    * @throws UnreadableException if Kafka does not answer, or while the workers share out the tasks
    */
   static WorkerGroup read(Workers workers, NodeQueries nodeQueries) throws UnreadableException {
-    Brokers brokers = workers.brokers();
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.MILLIS));
+    Answer answer = ask(workers.brokers(), nodeQueries);
     if (!(answer instanceof Answer.Members members)) {
       throw new UnreadableException(Verdict.closed(answer).why());
     }
@@ -38,6 +35,12 @@ record WorkerGroup(Answer.Members members) {
       throw new UnreadableException("the workers are sharing out the tasks");
     }
     return new WorkerGroup(members);
+  }
+
+  static Answer ask(Brokers brokers, NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        brokers.queryHost(),
+        new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.MILLIS));
   }
 
   boolean has(Worker worker) {
@@ -56,7 +59,11 @@ record WorkerGroup(Answer.Members members) {
         .clientsById()
         .values()
         .forEach(client -> others.add(client.replaceFirst("^" + CLIENT, "")));
-    workers.forEach(worker -> worker.endpoints().forEach(at -> others.remove(at.address())));
+    // The port is ignored, because that of an unreachable worker may be a former one.
+    workers.stream()
+        .flatMap(worker -> worker.endpoints().stream())
+        .forEach(
+            at -> others.removeIf(each -> each.startsWith(IpAddresses.bracketed(at.host()) + ":")));
     return List.copyOf(others);
   }
 }

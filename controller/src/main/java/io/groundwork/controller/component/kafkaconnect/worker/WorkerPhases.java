@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Defines what is installed on workers, and in which order: see {@link #all}. */
@@ -108,7 +109,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     List<String> arguments =
         process.javaOptions(
             settings.heap(),
-            List.of(plugins.option()),
+            Stream.concat(Stream.of(plugins.option()), worker.loginOptions().stream()).toList(),
             agent,
             process.withLanguage(worker.facts(), settings.jvmOptions()));
     arguments.addAll(List.of("-cp", worker.home() + "/libs/*", MAIN, Worker.PROPERTIES));

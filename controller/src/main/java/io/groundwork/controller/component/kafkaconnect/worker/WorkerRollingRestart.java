@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -77,12 +78,18 @@ record WorkerRollingRestart(Workers workers, TaskWatch watch) implements Rolling
         return new Verdict.Pass("it is not in the group, and has no tasks");
       }
       if (workers.reachable().stream().anyMatch(Worker::changesLogin)) {
-        return new Verdict.Pass("not awaited: the connectors get their new login afterwards");
+        return new Verdict.Pass(
+            "not awaited: workers with the former login cannot take over tasks");
       }
       Verdict others = new WorkersCanStop(workers, Set.of(worker.name())).check(group);
-      return workers.all().size() == 1 || others instanceof Verdict.Pass
-          ? watch.check(group, nodeQueries)
-          : others;
+      if (workers.all().size() > 1 && !(others instanceof Verdict.Pass)) {
+        return others;
+      }
+      // Members of the group whose certificates have expired, for example.
+      return !watch.hasBegun() && workers.connectors(nodeQueries) instanceof Answer.Failure failure
+          ? new Verdict.Pass(
+              "no worker answers, and the restart may be the repair: " + failure.reason())
+          : watch.check(group, nodeQueries);
     }
   }
 }

@@ -163,4 +163,25 @@ class WorkerRollingRestartTest {
     assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
     assertThat(policy().availabilityRisks(List.of("c1"), cluster)).hasSize(1);
   }
+
+  @Test
+  void aRaisedRenewalIsAnotherLogin(@TempDir Path folder) {
+    cluster.encrypt(folder);
+    assertThat(cluster.start().workers().on("c1").changesLogin()).isFalse();
+
+    cluster.hosts.set("/components/security/renewal", "2");
+
+    assertThat(policy().availabilityRisks(List.of("c1"), cluster)).hasSize(1);
+  }
+
+  @Test
+  void theFirstWorkerMayRestartIfNoRestPortAnswersButNotTheNext() {
+    cluster.answersRest = false;
+    assertThat(mayStop("c1")).isInstanceOf(Verdict.Pass.class);
+
+    cluster.answersRest = true;
+    restartFirst();
+    cluster.answersRest = false;
+    assertThat(mayStop("c2")).isInstanceOf(Verdict.NotYet.class);
+  }
 }
