@@ -5,7 +5,7 @@
 @param ConsolePage page
 !{var racks = page.racks();}
 <section id="machines" aria-labelledby="machines-head" hidden="${racks.isEmpty()}">
-  <h2 id="machines-head">Machines <small>@if(page.isChecking())Asking for leaders, disks and who may stop …@elseif(page.machines().stream().anyMatch(each -> each.stop() != null))Stop only one at a time.@endif</small></h2>
+  <h2 id="machines-head">Machines <small>@if(page.isChecking())Asking who leads and who may stop …@elseif(page.machines().stream().anyMatch(each -> each.stop() != null))Stop only one at a time.@endif</small></h2>
   <div class="racks">
   @for(var rack : racks.entrySet())
     !{boolean hasRacks = racks.size() > 1 || !rack.getKey().isEmpty();}

@@ -5,7 +5,8 @@
 <section id="problems" aria-labelledby="problems-head" hidden="${page.problems().isEmpty()}">
   <h2 id="problems-head">Problems</h2>
   <ul class="plain">
-  @for(var problem : page.problems())
+  !{var brief = page.briefWarnings();}
+  @for(var problem : page.problems().subList(0, page.problems().size() - brief.size()))
     !{boolean isError = problem.line().level() == Level.ERROR;}
     !{Integer broker = page.absentBroker(problem);}
     <li class="problem ${isError ? "bad" : "changed"}">
@@ -33,5 +34,11 @@
       </div>
     </li>
   @endfor
+  @if(!brief.isEmpty())
+    <li class="problem changed">
+      <span class="mark" role="img" aria-label="Warning">!</span>
+      <div><p><b>${brief.size()} warnings</b>, in full under Clusters: ${String.join("; ", brief.stream().map(each -> each.title()).toList())}</p></div>
+    </li>
+  @endif
   </ul>
 </section>

@@ -27,6 +27,8 @@ final class KeptConnection {
   /** Refused logins are repeated ever more rarely, because many of them may lock an account. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
+  private static final String CHECK_HOST = "Check that the host is running and reachable.";
+
   private final Host host;
   private final Connector connector;
   private final HostExecutor executor;
@@ -93,6 +95,10 @@ final class KeptConnection {
   }
 
   private SessionException asLoss(FailureException e) {
+    if (open != null) {
+      // Its own advice is to run the command again, which the console does by itself.
+      return new SessionException(host.name(), e.what(), e.why(), CHECK_HOST);
+    }
     return e instanceof SessionException loss ? loss : new SessionException(host.name(), e);
   }
 
@@ -125,7 +131,7 @@ final class KeptConnection {
         host.name(),
         "does not answer",
         "its open connection has been silent for " + pace.silence().toSeconds() + " s",
-        "Check that the host is running and reachable.");
+        CHECK_HOST);
   }
 
   /** Also gives the result to those that wait for the first attempt. */

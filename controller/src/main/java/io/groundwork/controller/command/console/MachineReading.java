@@ -34,13 +34,15 @@ import org.jspecify.annotations.Nullable;
  * @param cards without what the checks say
  * @param failures why hosts could not be read
  * @param results null while the checks for these processes are running
+ * @param disks as last measured, whichever processes ran
  */
 record MachineReading(
     Instant at,
     List<StatusLine> lines,
     List<MachineCard> cards,
     List<Event.Failed> failures,
-    @Nullable CheckResults results) {
+    @Nullable CheckResults results,
+    List<DataDiskUsage.Usage> disks) {
 
   static MachineReading of(
       RunContext context,
@@ -53,12 +55,13 @@ record MachineReading(
             .map(host -> card(context, planContext, reader.services(), host))
             .toList();
     return new MachineReading(
-        Instant.now(), reader.memberLines(runLogs), cards, List.copyOf(failures), null);
+        Instant.now(), reader.memberLines(runLogs), cards, List.copyOf(failures), null, List.of());
   }
 
   /** Describes a look that has ended with these failures before it knew the machines. */
   static MachineReading refused(List<Event.Failed> failures) {
-    return new MachineReading(Instant.now(), List.of(), List.of(), List.copyOf(failures), null);
+    return new MachineReading(
+        Instant.now(), List.of(), List.of(), List.copyOf(failures), null, List.of());
   }
 
   private static MachineCard card(
@@ -95,45 +98,55 @@ record MachineReading(
     return cards.equals(other.cards);
   }
 
-  /** Keeps the checks of the former reading, if they still count. */
+  /** Keeps the disks of the former reading, and its checks if they still count. */
   MachineReading after(@Nullable MachineReading former) {
-    return former != null && hasSameMembers(former) ? with(former.results) : this;
+    if (former == null) {
+      return this;
+    }
+    CheckResults valid = hasSameMembers(former) ? former.results : null;
+    return new MachineReading(at, lines, cards, failures, valid, former.disks);
   }
 
-  MachineReading with(@Nullable CheckResults others) {
-    return new MachineReading(at, lines, cards, failures, others);
+  MachineReading with(CheckResults others) {
+    return new MachineReading(at, lines, cards, failures, others, others.answers().disks());
   }
 
   ClusterPicture picture() {
-    CheckResults known = results;
-    if (known == null) {
-      return new ClusterPicture(at, null, lines, cards, failures);
-    }
     List<StatusLine> all = new ArrayList<>(lines);
-    all.addAll(known.answers().lines());
-    List<MachineCard> checked = cards.stream().map(card -> checked(card, known)).toList();
-    return new ClusterPicture(at, known.at(), all, checked, failures);
+    if (results != null) {
+      all.addAll(results.answers().lines());
+    }
+    List<MachineCard> machines =
+        cards.stream().map(card -> card.with(processes(card), bars(card))).toList();
+    return new ClusterPicture(at, results == null ? null : results.at(), all, machines, failures);
   }
 
-  private static MachineCard checked(MachineCard card, CheckResults known) {
+  private List<ProcessRow> processes(MachineCard card) {
+    if (results == null) {
+      return card.processes();
+    }
     List<ProcessRow> processes = new ArrayList<>();
     for (ProcessRow process : card.processes()) {
       boolean isLeader =
-          card.name().equals(known.leaders().get(process.component()))
+          card.name().equals(results.leaders().get(process.component()))
               && process.presence() != Presence.AWAY;
-      processes.add(process.checked(isLeader, stop(card, process, known.answers().stops())));
+      processes.add(process.checked(isLeader, stop(card, process, results.answers().stops())));
     }
-    Map<String, DiskBar> disks = new LinkedHashMap<>();
-    for (DataDiskUsage.Usage usage : known.answers().disks()) {
-      if (usage.host().equals(card.name()) && usage.disk() != null) {
+    return processes;
+  }
+
+  private List<DiskBar> bars(MachineCard card) {
+    Map<String, DiskBar> bars = new LinkedHashMap<>();
+    for (DataDiskUsage.Usage usage : disks) {
+      if (card.isReached() && usage.host().equals(card.name()) && usage.disk() != null) {
         var disk = Objects.requireNonNull(usage.disk());
-        disks.merge(
+        bars.merge(
             disk.mountPoint(),
             new DiskBar(List.of(disk.directory()), usage.percent(), disk.free(), usage.level()),
             DiskBar::sharedWith);
       }
     }
-    return card.with(processes, List.copyOf(disks.values()));
+    return List.copyOf(bars.values());
   }
 
   private static @Nullable StopAnswer stop(

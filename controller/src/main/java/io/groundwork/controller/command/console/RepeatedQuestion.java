@@ -13,6 +13,7 @@ final class RepeatedQuestion {
   private final HostExecutor executor;
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
   private long dueNanos = System.nanoTime();
+  private boolean isFirst = true;
   private Object wanted = new Object();
 
   RepeatedQuestion(HostExecutor executor) {
@@ -39,14 +40,19 @@ final class RepeatedQuestion {
   private synchronized <T> void deliver(Object ticket, long began, T answer, Consumer<T> onAnswer) {
     if (ticket.equals(wanted)) {
       long now = System.nanoTime();
-      dueNanos = now + (now - began);
+      dueNanos = isFirst ? now : now + (now - began);
+      isFirst = false;
       onAnswer.accept(answer);
     }
   }
 
-  /** Drops the answer to the open question, and makes the next one due. */
+  /**
+   * Drops the answer to the open question, and makes the next one due. No pause follows that one,
+   * because it may be slow only while the cluster has not noticed a failure.
+   */
   synchronized void restart() {
     wanted = new Object();
+    isFirst = true;
     running = CompletableFuture.completedFuture(null);
     dueNanos = System.nanoTime();
   }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The page of the console at one moment. Its texts must be masked already. */
 public final class ConsolePage {
+  private static final int FULL_WARNINGS = 2;
   private static final String CSS = PageAssets.css() + PageAssets.read("console.css");
   private static final String SCRIPT = PageAssets.read("console.js");
 
@@ -92,6 +93,17 @@ public final class ConsolePage {
 
   public List<ProblemRow> problems() {
     return problems;
+  }
+
+  /**
+   * Returns the warnings that are only named at the top, so that the machines stay on the first
+   * screen: several beside an error, of which they are usually consequences.
+   */
+  public List<ProblemRow> briefWarnings() {
+    int errors = count(Level.ERROR);
+    return errors > 0 && problems.size() - errors > FULL_WARNINGS
+        ? problems.subList(errors, problems.size())
+        : List.of();
   }
 
   public UsageTables tables() {

@@ -8,6 +8,7 @@ import io.groundwork.agent.query.KafkaUsage.GroupUsage;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -56,6 +57,14 @@ class ConsoleComponentsTest {
         .containsSubsequence("c1 10.77.0.21", "✓ kafka-connect running", "c2 10.77.0.22")
         .contains("connector audit · running", "groundwork restart --connector shop")
         .doesNotContain("hunter2");
+  }
+
+  @Test
+  void aMirrorAppearsWithItsLag() throws IOException {
+    MirrorClusters clusters = new MirrorClusters(work);
+    runKafka(clusters.standby);
+    assertThat(page(clusters.standby, (host, query) -> clusters.answer(query)))
+        .contains("✓ mirror prod · 0 messages and 0 s behind");
   }
 
   @Test

@@ -55,6 +55,18 @@ class ConsolePageTest {
   }
 
   @Test
+  void severalWarningsBesideAnErrorAreOnlyNamedAtTheTop() {
+    for (String subject : List.of("no spare", "must not stop", "consumer lag")) {
+      line("kafka", null, subject, Level.WARNING, "because of " + subject);
+    }
+    assertThat(cluster.page().briefWarnings()).isEmpty();
+    line("kafka", null, "members", Level.ERROR, "2 of 3 running");
+    assertThat(cluster.page().file())
+        .contains("kafka · no spare; kafka · must not stop; kafka · consumer lag")
+        .containsOnlyOnce("because of no spare");
+  }
+
+  @Test
   void aClosedGateLeadsToVerifyUnlessItNamesACommand() {
     line("keeper", null, "quorum", Level.ERROR, "no leader");
     line("keeper", null, "task", Level.ERROR, "failed. Run 'groundwork restart'.");
