@@ -28,7 +28,10 @@ public final class SecretsFile {
   /** Begins the line with the generation and the digest. Reports mask it, because of its name. */
   private static final String HEAD = "# secrets=";
 
-  private static final Pattern STAMP = Pattern.compile(HEAD + "([0-9]{1,9}) ([0-9a-f]{64})");
+  private static final String FORMAT = " format=1";
+
+  private static final Pattern STAMP =
+      Pattern.compile(HEAD + "([0-9]{1,9}) ([0-9a-f]{64})" + FORMAT);
 
   private final PlanContext planContext;
   private final String connector;
@@ -93,8 +96,8 @@ public final class SecretsFile {
     List<String> masked = new ArrayList<>(List.of(digest));
     secrets.values().forEach(value -> masked.addAll(InventorySecrets.encodings(value)));
     String content =
-        "# Written by Groundwork for %s. Changes are overwritten.\n%s%d %s\n%s"
-            .formatted(worker.name(), HEAD, generation, digest, lines);
+        "# Written by Groundwork for %s. Changes are overwritten.\n%s%d %s%s\n%s"
+            .formatted(worker.name(), HEAD, generation, digest, FORMAT, lines);
     return new File(path(connector), content, "root", Worker.NAME, "0640", masked);
   }
 }

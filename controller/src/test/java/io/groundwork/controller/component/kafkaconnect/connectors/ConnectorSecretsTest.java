@@ -11,9 +11,12 @@ import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -104,6 +107,23 @@ class ConnectorSecretsTest {
 
     cluster.hosts.set(PASSWORD, "hunter2");
     assertThat(generation()).isEqualTo("3");
+  }
+
+  @Test
+  void aFileOfTheFirstFormatKeepsItsGenerationAndItsBytes() throws IOException {
+    String stored;
+    try (InputStream in = getClass().getResourceAsStream("/connector-secrets-1/shop.properties")) {
+      stored = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    for (String worker : List.of("c1", "c2")) {
+      cluster
+          .hosts
+          .facts(worker)
+          .file(SecretsFile.evidence("shop"), stored.lines().toList().get(1));
+    }
+
+    assertThat(generation()).isEqualTo("7");
+    assertThat(cluster.secrets("c1").content()).isEqualTo(stored);
   }
 
   @Test
