@@ -6,6 +6,11 @@ import io.groundwork.controller.report.FailureException;
 
 /** Thrown if a host cannot be connected, or its connection is lost. */
 public class SessionException extends FailureException {
+  /** What has failed if sshd, or sudo, does not accept the credentials. */
+  public static final String LOGIN_REFUSED = "login refused";
+
+  public static final String SUDO_PASSWORD = "sudo password";
+
   private static final long serialVersionUID = 1L;
   private final String host;
 
@@ -25,6 +30,11 @@ public class SessionException extends FailureException {
 
   public String host() {
     return host;
+  }
+
+  /** Checks whether the host may have counted a failed login. */
+  public boolean isRefusedLogin() {
+    return what().equals(LOGIN_REFUSED) || what().equals(SUDO_PASSWORD);
   }
 
   /** Thrown if nothing answers at the address of a host, as while it boots. */

@@ -68,7 +68,7 @@ final class Authentication {
       if (String.valueOf(cause.getMessage()).contains(TOO_MANY)) {
         throw new SessionException(
             sshTarget.host(),
-            "login refused",
+            SessionException.LOGIN_REFUSED,
             rejected() + ", and allows no more attempts" + problems(),
             "Check ssh.user, and name the right key with ssh.key. " + sshTarget.configHint());
       }
@@ -83,7 +83,7 @@ final class Authentication {
 
   private SessionException refused(Collection<String> allowed) {
     List<SessionException> problems = identities.problems();
-    String what = "login refused";
+    String what = SessionException.LOGIN_REFUSED;
     String why;
     String next;
     if (!tried.isEmpty()) {

@@ -33,7 +33,7 @@ final class RootFailure extends SessionException {
   static RootFailure wrongPassword(SshTarget sshTarget) {
     return of(
         sshTarget,
-        "sudo password",
+        SUDO_PASSWORD,
         "sudo rejected the password of " + sshTarget.user(),
         "Set the correct password with sudo.password or --ask-sudo-password.");
   }
@@ -103,7 +103,7 @@ final class RootFailure extends SessionException {
               : "sudo requires a password for " + sshTarget.user();
       return of(
           sshTarget,
-          "sudo password",
+          SUDO_PASSWORD,
           why,
           "Set sudo.password in the inventory, or use --ask-sudo-password.");
     }

@@ -35,7 +35,7 @@ record ConsoleOperation(
    * @param onListening gets the address of the page
    */
   void serve(int port, Consumer<String> onListening) {
-    LiveConsole console = new LiveConsole(context, runLogs, pace, subject());
+    LiveConsole console = new LiveConsole(withLoginLimit(), runLogs, pace, subject());
     try (ConsoleServer server =
         new ConsoleServer(port, context.executor().threads(), console::page)) {
       onListening.accept(server.address());
@@ -68,7 +68,7 @@ record ConsoleOperation(
 
   /** Reads twice if there are topics, because rates and trends are differences. */
   private ConsolePage read() {
-    try (ClusterWatch watch = new ClusterWatch(context, runLogs, pace)) {
+    try (ClusterWatch watch = new ClusterWatch(withLoginLimit(), runLogs, pace)) {
       context.cancellation().onCancel(watch::abandonLook);
       watch.look();
       watch.awaitAnswers();
@@ -80,6 +80,10 @@ record ConsoleOperation(
       }
       return new ConsolePage(subject(), Instant.now(), watch.picture(), watch.history());
     }
+  }
+
+  private RunContext withLoginLimit() {
+    return context.withConnector(new LoginLimit(context.runInputs().connector(), System::nanoTime));
   }
 
   private void pause() {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * an answer is late.
  */
 final class KeptConnection {
-  /** Refused logins are repeated ever more rarely, because many of them may lock an account. */
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  /** A host that answers, but gives no session, is tried ever more rarely, down to this. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
   private static final String CHECK_HOST = "Check that the host is running and reachable.";
 
