@@ -10,8 +10,9 @@ public sealed interface MigrationAnswer extends Answer {
    * The names of all topics and consumer groups.
    *
    * @param partitions the number of the topics' partitions
+   * @param standalone those of the groups whose consumers choose their partitions themselves
    */
-  record Names(List<String> topics, int partitions, List<String> groups)
+  record Names(List<String> topics, int partitions, List<String> groups, List<String> standalone)
       implements MigrationAnswer {}
 
   /** The offsets of some groups, in the order of the query. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -72,15 +73,22 @@ public final class ClusterContents {
 
   public MigrationAnswer.Names names() throws UnansweredException, InterruptedException {
     Set<String> topics = new KafkaMetadataReader(admin, deadline).topicNames();
-    List<String> groups =
-        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline).stream()
-            .filter(group -> group.protocol().isEmpty() || group.protocol().equals("consumer"))
-            .map(GroupListing::groupId)
-            .distinct()
-            .sorted()
-            .toList();
+    Set<String> groups = new TreeSet<>();
+    Set<String> standalone = new TreeSet<>();
+    for (GroupListing group :
+        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline)) {
+      if (group.protocol().isEmpty()) {
+        standalone.add(group.groupId());
+      } else if (group.protocol().equals("consumer")) {
+        groups.add(group.groupId());
+      }
+    }
+    groups.addAll(standalone);
     return new MigrationAnswer.Names(
-        List.copyOf(topics), new AdminPages(admin, deadline).countPartitions(topics), groups);
+        List.copyOf(topics),
+        new AdminPages(admin, deadline).countPartitions(topics),
+        List.copyOf(groups),
+        List.copyOf(standalone));
   }
 
   public Answer.Tree topics(List<String> names) throws UnansweredException, InterruptedException {

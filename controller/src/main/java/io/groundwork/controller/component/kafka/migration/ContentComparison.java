@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContentComparison {
   private static final int SHOWN = 10;
+
+  /** This many groups may expire in one step even if they are most of a cluster's groups. */
+  private static final int FEW_GROUPS = 3;
+
   private static final List<String> KINDS =
       List.of(Contents.TOPIC, Contents.SETTING, Contents.QUOTA, Contents.USER, Contents.RIGHT);
 
@@ -84,13 +89,17 @@ final class ContentComparison {
       read.topics().put(page, pages.topics(page));
     }
     Map<String, String> shared = new HashMap<>();
+    Set<String> standalone = Set.copyOf(read.names().standalone());
     pages.offsets(
         read.names(),
         group -> {
           read.groups()
               .put(
                   group.name(),
-                  new FormerOffsets(group, name -> shared.computeIfAbsent(name, own -> own)));
+                  new FormerOffsets(
+                      group,
+                      standalone.contains(group.name()),
+                      name -> shared.computeIfAbsent(name, own -> own)));
           return true;
         });
     before = read;
@@ -146,6 +155,13 @@ final class ContentComparison {
           }
           return true;
         });
+    long withOffsets = former.groups().values().stream().filter(group -> group.count() > 0).count();
+    if (!isRetentionOver && expired.size() > FEW_GROUPS && 2L * expired.size() > withOffsets) {
+      differences.add(
+          "%d of %d groups have lost offsets, too many for Kafka's expiry: %s"
+              .formatted(
+                  expired.size(), withOffsets, Format.shortList(List.copyOf(expired.keySet()))));
+    }
     return expired;
   }
 

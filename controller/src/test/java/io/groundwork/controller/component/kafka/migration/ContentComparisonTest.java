@@ -87,6 +87,42 @@ class ContentComparisonTest {
   }
 
   @Test
+  void mostGroupsDoNotExpireInOneStep() {
+    IntStream.range(0, 8).forEach(number -> kafka.idle("g" + number, IN_T));
+    assertThat(after(() -> kafka.groups.keySet().removeAll(List.of("g0", "g1", "g2", "g3"))))
+        .isInstanceOf(Verdict.Pass.class);
+
+    assertThat(after(kafka.groups::clear).why())
+        .startsWith("4 of 4 groups have lost offsets, too many for Kafka's expiry: g4, g5");
+  }
+
+  @Test
+  void aGroupThatRebalancesAtAReadingStillReadsItsTopics() {
+    kafka.rebalancing("before", IN_T);
+    kafka.reading("after", "t", IN_T);
+
+    Verdict verdict =
+        after(
+            () -> {
+              kafka.reading("before", "t", Map.of());
+              kafka.rebalancing("after", Map.of());
+            });
+
+    assertThat(verdict.why())
+        .contains("group before in t-0 is missing", "group after in t-0 is missing");
+  }
+
+  @Test
+  void onlyAStandaloneGroupExpiresOffsetByOffset() {
+    List<String> groups = List.of("left", "standalone");
+    kafka.standalone.add("standalone");
+    groups.forEach(group -> kafka.idle(group, Map.of("t", Map.of(0, 50L, 1, 60L))));
+
+    assertThat(after(() -> groups.forEach(group -> kafka.idle(group, IN_T))).why())
+        .startsWith("offset of group left in t-1 is missing. If you");
+  }
+
+  @Test
   void offsetsThatMembersReadCannotExpire() {
     kafka.reading("g", "t", IN_T);
 
@@ -138,7 +174,8 @@ class ContentComparisonTest {
             ClusterLimits.PARTITIONS,
             IntStream.range(0, ClusterLimits.OFFSETS / ClusterLimits.PARTITIONS)
                 .mapToObj(n -> "g" + n)
-                .toList());
+                .toList(),
+            List.of());
       } else if (query instanceof MigrationQuery.Offsets page) {
         Map<Integer, Long> offsets = new HashMap<>();
         IntStream.range(0, PARTITIONS).forEach(number -> offsets.put(number, 5_000_000_000L));

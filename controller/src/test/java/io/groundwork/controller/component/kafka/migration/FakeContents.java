@@ -6,6 +6,7 @@ import io.groundwork.agent.query.MigrationAnswer.GroupOffsets;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.fixture.FakeQueries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ final class FakeContents implements FakeQueries {
   final Map<String, String> topics = new TreeMap<>();
 
   final Map<String, GroupOffsets> groups = new TreeMap<>();
+  final List<String> standalone = new ArrayList<>();
   int partitions = 1;
 
   static boolean answers(NodeQuery query) {
@@ -33,6 +35,11 @@ final class FakeContents implements FakeQueries {
     groups.put(name, new GroupOffsets(name, false, List.of(), offsets));
   }
 
+  /** Sets a group whose members have no partitions. */
+  void rebalancing(String name, Map<String, Map<Integer, Long>> offsets) {
+    groups.put(name, new GroupOffsets(name, true, List.of(), offsets));
+  }
+
   /** Sets a group whose members read one topic. */
   void reading(String name, String topic, Map<String, Map<Integer, Long>> offsets) {
     groups.put(name, new GroupOffsets(name, true, List.of(topic), offsets));
@@ -42,7 +49,7 @@ final class FakeContents implements FakeQueries {
   public Answer answer(String host, NodeQuery query) {
     if (query instanceof MigrationQuery.ListNames) {
       return new MigrationAnswer.Names(
-          List.copyOf(topics.keySet()), partitions, List.copyOf(groups.keySet()));
+          List.copyOf(topics.keySet()), partitions, List.copyOf(groups.keySet()), standalone);
     } else if (query instanceof MigrationQuery.Topics page) {
       return new Answer.Tree(
           page.names().stream()
