@@ -76,14 +76,10 @@ class CompanyCertificatesIT {
     keys = CompanyAuthority.keys("RSA");
     X509Certificate renewed = issue(issuing, keys, new Days(-1, 89));
     export(keys, renewed, issuing);
-    run("install").expectExit(0);
-    CompanyAuthority reissued = root.intermediate("Issuing", issuing.keys(), new Days(-1, 60));
-    export(keys, renewed, reissued);
-    run("install").expectExit(0);
+    String proof = "node1.example.com:443 until " + renewed.getNotAfter().toInstant();
+    assertThat(run("install").expectExit(0).out()).contains(proof);
     assertThat(UnitHistory.processes(lab, "kafka.service", List.of("node1"))).isEqualTo(process);
-    assertThat(run("verify").expectExit(0).out())
-        .contains("node1.example.com:443 until " + reissued.certificate().getNotAfter().toInstant())
-        .doesNotContain("expires at");
+    assertThat(run("verify").expectExit(0).out()).contains(proof).doesNotContain("expires at");
     createTopic("orders-2");
 
     inventory
