@@ -135,6 +135,8 @@ public final class KafkaConnectComponent
                         .from(inventory.with(NAME))))
             .evidence(data)
             .evidence(Worker.evidence())
+            .evidence(ProgramDirectory.evidence(Broker.NAME))
+            .evidence(ProgramDirectory.evidence(NAME))
             .evidence(
                 Stream.concat(
                         WantedConnector.listed(inventory).stream().map(WantedConnector::name),
@@ -144,12 +146,9 @@ public final class KafkaConnectComponent
             .evidence(List.of(Facts.SERVICE_LOCALES))
             .evidence(UnitSandbox.evidence(Worker.UNIT, data))
             .probe();
-    // Without a broker the inventory is invalid, which the validation reports.
+    // rebuild reads the facts of a host with an inventory that has no other host.
     if (!inventory.with(Broker.NAME).isEmpty()) {
-      WorkerRelease release = WorkerRelease.of(inventory, host);
-      requirements
-          .archive(release.archive())
-          .evidence(ProgramDirectory.evidence(release.product()));
+      requirements.archive(WorkerRelease.of(inventory, host).archive());
     }
     PluginSet.archives(inventory, host).forEach(requirements::archive);
     return requirements;

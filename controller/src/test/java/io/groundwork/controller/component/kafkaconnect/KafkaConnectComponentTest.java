@@ -157,6 +157,16 @@ class KafkaConnectComponentTest {
         .containsExactly("workers of Kafka Connect run that the inventory lacks: " + TwoWorkers.C2);
   }
 
+  @Test
+  void rebuildReadsTheSameFactsOfAWorkerWithoutTheOtherHosts() {
+    hosts.set(SETTINGS + "/plugins/shop/archive", "/dist/shop.zip");
+    hosts.set(SETTINGS + "/connectors/shop/class", "Shop");
+    Inventory alone = hosts.inventory().filter(host -> host.name().equals("c1"));
+
+    assertThat(component.requirements(alone, hosts.host("c1")).evidencePaths())
+        .isEqualTo(component.requirements(hosts.inventory(), hosts.host("c1")).evidencePaths());
+  }
+
   private void startBroker() {
     hosts
         .facts("node1")

@@ -51,7 +51,10 @@ public record WorkerRelease(Version version, ArchiveSpec archive) {
    */
   public static DownloadPlace download(Inventory inventory, Host host) {
     return Objects.requireNonNullElse(
-        Worker.settings(host).download(), Controllers.kafka(inventory, host).download());
+        Worker.settings(host).download(),
+        inventory.with(Broker.NAME).isEmpty()
+            ? DownloadPlace.HERE
+            : Controllers.kafka(inventory, host).download());
   }
 
   /** Returns the name of its directory below /opt. */
