@@ -6,6 +6,7 @@ import io.groundwork.controller.load.LostMessagesError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -152,10 +154,23 @@ final class NumberedTopics {
     }
   }
 
-  /** Returns a member of a group. It commits nothing, and stays a member until it is closed. */
+  /**
+   * Returns a member of a group. It reads and commits nothing, and stays a member until it is
+   * closed.
+   */
   KafkaConsumer<String, String> join(String group, String topic) {
     KafkaConsumer<String, String> consumer = consumer(group);
-    consumer.subscribe(List.of(topic));
+    consumer.subscribe(
+        List.of(topic),
+        new ConsumerRebalanceListener() {
+          @Override
+          public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            consumer.pause(partitions);
+          }
+
+          @Override
+          public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
+        });
     Instant end = Instant.now().plus(PATIENCE);
     while (consumer.assignment().isEmpty()) {
       var unused = consumer.poll(Duration.ofMillis(200));
@@ -164,7 +179,7 @@ final class NumberedTopics {
     return consumer;
   }
 
-  /** It would also get aborted messages, and fails for a group without an offset. */
+  /** It would also get aborted messages. */
   private KafkaConsumer<String, String> consumer(String group) {
     return new KafkaConsumer<>(
         with(Map.of("group.id", group, "enable.auto.commit", false, "auto.offset.reset", "latest")),
