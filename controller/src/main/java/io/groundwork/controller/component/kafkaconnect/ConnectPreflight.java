@@ -29,7 +29,7 @@ record ConnectPreflight(PlanContext planContext, Findings findings) {
   void check() {
     List<Host> hosts = planContext.hostsWith(Worker.NAME);
     hosts.forEach(host -> check(Worker.of(planContext, host)));
-    if (Worker.Login.of(planContext.inventory()) == Worker.Login.PLAIN) {
+    if (!hosts.isEmpty() && Worker.Login.of(planContext.inventory()) == Worker.Login.PLAIN) {
       Host first = hosts.get(0);
       on(first, "connect-open")
           .warning(
