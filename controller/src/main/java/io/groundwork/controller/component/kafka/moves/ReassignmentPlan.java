@@ -5,12 +5,14 @@ import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaPlace;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable.Arrival;
+import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -88,7 +90,25 @@ record ReassignmentPlan(List<PartitionPlacement> before, List<PartitionPlacement
           new PartitionPlacement(
               each.topic(), each.number(), each.target(), each.largestReplicaBytes()));
     }
-    return new ReassignmentPlan(before, RackSpread.balance(before, racks));
+    List<PartitionPlacement> fitting =
+        before.stream().map(each -> fit(each, racks.keySet())).toList();
+    return new ReassignmentPlan(before, RackSpread.balance(fitting, racks));
+  }
+
+  /**
+   * Drops the replicas of a test topic that the brokers have no room for. Such a topic may stay in
+   * the cluster, and no inventory can give it fewer replicas.
+   */
+  private static PartitionPlacement fit(PartitionPlacement partition, Set<Integer> brokers) {
+    if (partition.replicas().size() <= brokers.size()
+        || !TopicValidation.isReserved(partition.topic())) {
+      return partition;
+    }
+    return partition.on(
+        partition.replicas().stream()
+            .sorted(Comparator.comparing(id -> !brokers.contains(id)))
+            .limit(brokers.size())
+            .toList());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
@@ -36,6 +37,25 @@ class ReassignmentPlanTest {
                     partition(2, List.of(2), 5))
                 .steps())
         .isEmpty();
+  }
+
+  @Test
+  void onlyATestTopicLosesAReplicaWhenTooFewBrokersStay() {
+    List<Integer> all = List.of(2, 0, 1);
+    PartitionLayout kept =
+        new PartitionLayout(
+            "__groundwork_probe_kept_1", 0, 2, all, all, List.of(), List.of(), List.of(9L, 9L, 9L));
+    Map<Integer, String> staying = Map.of(0, "a", 1, "b");
+
+    List<PlannedMove> steps =
+        ReassignmentPlan.of(new Answer.Layout(all, List.of(kept)), staying).steps();
+
+    assertThat(steps).hasSize(1);
+    assertThat(steps.get(0).move().from()).isEqualTo(all);
+    assertThat(steps.get(0).move().to()).containsExactly(0, 1);
+    Answer.Layout ofUsers = new Answer.Layout(all, List.of(partition(0, all, 9, 9, 9)));
+    assertThatThrownBy(() -> ReassignmentPlan.of(ofUsers, staying))
+        .hasMessageContaining("t has 3 replicas");
   }
 
   @Test
