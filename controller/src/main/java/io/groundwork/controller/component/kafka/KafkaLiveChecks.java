@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.resource.HandBack;
+import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
@@ -91,6 +92,9 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       checkHandBack(handBack, nodeQueries, findings);
     } else if (brokers != null && component.equals(Broker.NAME)) {
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
+      if (drifted.keySet().stream().noneMatch(KafkaTopics.class::isInstance)) {
+        StoredSettings.checkUnchangedTopics(planContext, brokers, nodeQueries, findings);
+      }
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
       LibrdkafkaConfig.warnOfNewPasswords(planContext.inventory(), drifted, findings);
     }

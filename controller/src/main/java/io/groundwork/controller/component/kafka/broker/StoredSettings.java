@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,15 +73,33 @@ public final class StoredSettings {
   /** Adds the findings. It asks nothing unless the release changes, or a migration begins. */
   public static void check(
       PlanContext planContext, Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    of(planContext, brokers, findings).ifPresent(each -> each.check(nodeQueries));
+  }
+
+  /**
+   * Checks a run that changes brokers but no topics, as with --limit. The inventory's valid values
+   * then do not replace the stored ones in time.
+   */
+  public static void checkUnchangedTopics(
+      PlanContext planContext, Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    if (!MigrationState.of(planContext).begins() && ClusterTopics.canBeRead(brokers)) {
+      of(planContext, brokers, findings)
+          .ifPresent(each -> each.checkListed(ClusterTopics.reader(brokers, nodeQueries)));
+    }
+  }
+
+  private static Optional<StoredSettings> of(
+      PlanContext planContext, Brokers brokers, Findings findings) {
     boolean migrates = MigrationState.of(planContext).begins();
     for (Broker broker : brokers.reachable()) {
       Launch launch = broker.process().launch();
       Version to = migrates ? KAFKA_4 : ServiceStartRecord.majorMinor(broker.settings().version());
       if (launch != null && !ServiceStartRecord.majorMinor(launch.version()).equals(to)) {
-        new StoredSettings(planContext, brokers, launch.version(), to, findings).check(nodeQueries);
-        return;
+        return Optional.of(
+            new StoredSettings(planContext, brokers, launch.version(), to, findings));
       }
     }
+    return Optional.empty();
   }
 
   private void check(NodeQueries nodeQueries) {
@@ -92,8 +111,30 @@ public final class StoredSettings {
       checkTopics(ClusterTopics.reader(brokers, nodeQueries));
       checkBrokers(nodeQueries);
     } catch (IOException e) {
-      // Limits have only become stricter with a major release.
-      unread(from.number(0) == to.number(0) ? Level.WARNING : Level.ERROR, "" + e.getMessage());
+      unread(e);
+    }
+  }
+
+  private void checkListed(TopicReader reader) {
+    Map<String, TopicSettings> listed = TopicSettings.of(planContext.inventory());
+    List<String> late = new ArrayList<>();
+    try {
+      for (List<String> some : TopicReader.batches(List.copyOf(listed.keySet()))) {
+        for (var topic : reader.describe(some).byName().entrySet()) {
+          topic.getValue().own().entrySet().stream()
+              .filter(each -> topicProblem(each.getKey(), each.getValue()) != null)
+              .forEach(each -> late.add(topic.getKey() + " (" + each + ")"));
+        }
+      }
+    } catch (IOException e) {
+      unread(e);
+    }
+    if (!late.isEmpty()) {
+      add(
+          Level.ERROR,
+          "Kafka " + to + " rejects a setting of " + topics(late, Format.shortList(late)),
+          "this run changes no topics, and the new brokers do not start with such a topic",
+          "First run install with the former version and without --limit: it gives the topics the inventory's values.");
     }
   }
 
@@ -234,6 +275,11 @@ public final class StoredSettings {
                 .formatted(
                     name.replace("difference", "before"), name.replace("difference", "after"))
             : "No action needed, unless clients depend on it.");
+  }
+
+  /** Limits have only become stricter with a major release. */
+  private void unread(IOException failure) {
+    unread(from.number(0) == to.number(0) ? Level.WARNING : Level.ERROR, "" + failure.getMessage());
   }
 
   private void unread(Level level, String why) {

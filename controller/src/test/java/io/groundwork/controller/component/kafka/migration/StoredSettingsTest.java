@@ -9,6 +9,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.KafkaLiveChecks;
 import io.groundwork.controller.component.kafka.broker.StoredSettings;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.fixture.FakeTopicCluster;
@@ -86,6 +87,33 @@ class StoredSettingsTest {
 
     assertThat(lab.cluster.validate().messagesWithPlace()).noneMatch(m -> m.contains("topics"));
     assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aValidValueOfTheInventoryDoesNotExcuseARunThatChangesNoTopics() {
+    kafka.topic("small").own.put("segment.bytes", "65536");
+    upgrade();
+    lab.cluster.set("/components/kafka/topics", "{small: {properties: {segment.bytes: 1048576}}}");
+
+    assertThat(withoutChangesOfTopics())
+        .containsExactly(
+            "ERROR Kafka 4.4 rejects a setting of the topic small (segment.bytes=65536)");
+  }
+
+  @Test
+  void aRunThatChangesNoTopicsPassesOnceTheyHaveValidValues() {
+    kafka.topic("small").own.put("segment.bytes", "1048576");
+    upgrade();
+    lab.cluster.set("/components/kafka/topics", "{small: {properties: {segment.bytes: 1048576}}}");
+
+    assertThat(withoutChangesOfTopics()).isEmpty();
+  }
+
+  private List<String> withoutChangesOfTopics() {
+    Findings findings = new Findings();
+    new KafkaLiveChecks(lab.cluster.planContext(), "kafka")
+        .checkChanges(Map.of(), kafka::answer, findings);
+    return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
   }
 
   @Test
