@@ -1,7 +1,9 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.List;
@@ -124,8 +126,18 @@ public final class QuorumLines {
         .orElse(advertised);
   }
 
+  /**
+   * Without a certificate, the host's address reaches a listener that is bound to its name, too.
+   */
   private static boolean isNameOf(String address, Host host) {
     ControllerListener listener = Controllers.keptListener(host);
-    return listener != null && listener.isNamedBy(address, host);
+    if (listener == null) {
+      return false;
+    }
+    ServiceAddress bound = listener.bound().on(host.address());
+    return listener.isNamedBy(address, host)
+        || (listener.scheme().isEmpty()
+            && !IpAddresses.isLiteral(bound.host())
+            && address.equals(IpAddresses.endpoint(host.address(), bound.port())));
   }
 }

@@ -65,6 +65,24 @@ class AdoptedDynamicQuorumTest {
   }
 
   @Test
+  void aListOfTheHostsAddressesStaysUnlessCertificatesNeedTheNames() {
+    String addresses = Controllers.BOOTSTRAP + "=10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093";
+    cluster.set(PROPERTIES + "/listeners", "'CTRL://{host}.example:9093'");
+    cluster
+        .facts("node2")
+        .file(
+            "/var/lib/groundwork/started/kafka-controller.service"
+                + Controllers.PROPERTIES
+                + "#"
+                + Controllers.BOOTSTRAP,
+            addresses);
+    assertThat(linesOfNode2()).contains(NAMES);
+
+    cluster.set(PROPERTIES + "/listener.security.protocol.map", "'CTRL:PLAINTEXT'");
+    assertThat(linesOfNode2()).contains(addresses);
+  }
+
+  @Test
   void theLeavingControllerDoesNotCountForTheMajorityWhateverItsAddress() {
     cluster.addKafka4Node(4, "[kafka-controller]").addKafka4Node(5, "[kafka-controller]");
     new Kafka4Install(cluster).complete(cluster.hosts().toArray(String[]::new));
