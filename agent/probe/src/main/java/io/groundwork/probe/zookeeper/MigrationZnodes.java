@@ -70,9 +70,8 @@ public final class MigrationZnodes {
   }
 
   /** Does the work in a session of its own. */
-  @SuppressWarnings("try")
-  public // An interrupted close is passed on.
-  static Answer in(String connect, String chroot, QueryDeadline deadline, Work work)
+  @SuppressWarnings("try") // An interrupted close is passed on.
+  public static Answer in(String connect, String chroot, QueryDeadline deadline, Work work)
       throws UnansweredException, InterruptedException {
     try (ZkClient client = new ZkClient(connect)) {
       ZooKeeper zooKeeper = client.awaitConnected(deadline);

@@ -199,7 +199,7 @@ public final class ReplicaMoveStages implements LiveStages {
     }
     List<PlannedMove> moves = pending.interrupted();
     String text =
-        "an interrupted install has left its throttles; install removes them"
+        "an interrupted run has left its throttles; install removes them"
             + (moves.isEmpty()
                 ? ""
                 : " when " + Format.count(moves.size(), "partition") + " have moved");
