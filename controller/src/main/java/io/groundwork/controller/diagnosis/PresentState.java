@@ -41,6 +41,11 @@ public record PresentState(
   /** Where a service writes besides its data directories. */
   private static final List<String> USUAL = List.of("/var/lib", "/var/log", "/var/cache", "/tmp");
 
+  /** What a unit may keep its service from writing, and from seeing, whatever the host allows. */
+  private static final List<String> LOCKED = List.of("/usr", "/boot", "/efi", "/etc");
+
+  private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user");
+
   private static final Pattern PATH = Pattern.compile("(?<=\\s)/[^\\s:(),]+");
   private static final Pattern ADDRESS = Pattern.compile("(?:.*/)?\\[?([^\\[\\]]+)]?:([0-9]{1,5})");
 
@@ -70,11 +75,12 @@ public record PresentState(
       case FULL -> room(cause.line());
       case READ_ONLY ->
           diskOf(subject)
-              .filter(Answer.Disk::isWritable)
+              .filter(disk -> disk.isWritable() && !isSandboxed(subject, LOCKED))
               .map(disk -> disk.mountPoint() + " is writable now");
       case DENIED ->
           when(
               user != null
+                  && !isSandboxed(subject, HIDDEN)
                   && succeeds(
                       "runuser", "-u", user, "--", "test", "-r", subject, "-a", "-w", subject),
               "the user " + user + " can read and write " + subject + " now");
@@ -86,6 +92,16 @@ public record PresentState(
           when(succeeds("getent", "ahosts", "--", subject), subject + " can be resolved now");
       case SILENT -> when(accepts(subject), subject + " accepts connections now");
     };
+  }
+
+  /** The host is asked outside the unit. That has no restriction which would affect its data. */
+  private boolean isSandboxed(String path, List<String> restricted) {
+    return isAmong(path, restricted)
+        && directories.stream().noneMatch(directory -> isAmong(directory, restricted));
+  }
+
+  private static boolean isAmong(String path, List<String> parents) {
+    return parents.stream().anyMatch(parent -> (path + "/").startsWith(parent + "/"));
   }
 
   private static Optional<String> when(boolean isTrue, String text) {

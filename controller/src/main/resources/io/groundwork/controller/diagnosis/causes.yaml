@@ -405,7 +405,7 @@
 - name: disk-read-only
   pattern: '(?<path>/[^\s(]+):? \(?Read-only file system'
   means: "${path} is on a file system that is mounted read-only, possibly after a disk error"
-  next: Check the kernel log on the host. Repair the disk, and mount it writable.
+  next: Check the kernel log on the host. Repair the disk, and mount it writable. For services, /usr and /etc are read-only on purpose, so choose another path in their place.
   while: READ_ONLY ${path}
 
 # The port is part of the service's present state, which precedes the log in the text.
@@ -417,7 +417,7 @@
 - name: permission-denied
   pattern: '(?:AccessDeniedException: (?<path>/\S+)|(?<file>/[^\s(]+) \(Permission denied\))'
   means: the user of the service has no permission for ${path}${file}
-  next: See 'owners' in the diagnosis. Give the directory to the user that the service runs as.
+  next: See 'owners' in the diagnosis. Give the directory to the user that the service runs as. Services cannot see home directories, so move a file out of these.
   while: DENIED ${path}${file}
 
 - name: files-exhausted

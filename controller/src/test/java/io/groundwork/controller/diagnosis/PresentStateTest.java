@@ -90,6 +90,24 @@ class PresentStateTest {
     assertThat(cause("", log).name()).isEqualTo(name);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "disk-read-only | ERROR /usr/local/kafka/audit.log (Read-only file system) | /usr/local/kafka/data | /usr and /etc",
+        "permission-denied | ERROR /home/kafka/broker.keytab (Permission denied) | /home/kafka/data | home directories"
+      })
+  void whatOnlyTheUnitForbidsIsNotCalledRepaired(
+      String name, String log, String dataBeside, String advice) {
+    assertThat(cause("", log).name()).isEqualTo(name);
+    assertThat(cause("", log).next()).contains(advice);
+
+    PresentState unrestricted =
+        new PresentState(this::answer, service, List.of(dataBeside), "kafka");
+    assertThat(FailureCause.of("", log, unrestricted).orElseThrow().meaning())
+        .startsWith("the log has an earlier error, but ");
+  }
+
   @Test
   void aPortIsInUseOnlyWhileAProcessListens() {
     String log = "ERROR Socket server failed to bind to 0.0.0.0:9092: Address already in use";
