@@ -351,7 +351,7 @@ public final class FakeAdmin {
   }
 
   /** Creates an object of Kafka's client, whose constructors are not public. */
-  static <T> T create(Class<T> type, Object... arguments) {
+  public static <T> T create(Class<T> type, Object... arguments) {
     try {
       Constructor<?> constructor =
           Stream.of(type.getDeclaredConstructors())

@@ -84,8 +84,10 @@ public sealed interface MirrorAnswer extends Answer {
     GROUP_MISSING
   }
 
-  /** Rights in the source, at most a thousand. */
-  record Rights(List<KafkaRight> all) implements MirrorAnswer {}
+  /** Rights in the source, at most {@link #MOST}. */
+  record Rights(List<KafkaRight> all) implements MirrorAnswer {
+    public static final int MOST = 1000;
+  }
 
   /**
    * The clients that keep a fail-over waiting.
@@ -112,7 +114,7 @@ public sealed interface MirrorAnswer extends Answer {
   /**
    * What the target has received.
    *
-   * @param newestMillis the newest timestamp of a copied message; null if there is none
+   * @param newestMillis the newest timestamp of a partition's last copy; null if there is none
    * @param activeGroups selected groups that have members in the target
    * @param isReceiving whether the mirror has got anything from its source during the query
    */

@@ -99,8 +99,12 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
 
   /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
   record ReadCopies(
-      ClusterLogin target, MirrorSelection selection, int watchedMillis, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      ClusterLogin target,
+      MirrorSelection selection,
+      String libraries,
+      int watchedMillis,
+      int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
 
   /** Commits positions. Answered with {@link Answer.Text}; fails while a group has members. */
   record SetPositions(ClusterLogin target, List<GroupPosition> positions, int timeoutMillis)

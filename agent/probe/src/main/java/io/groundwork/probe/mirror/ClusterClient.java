@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -50,12 +51,21 @@ final class ClusterClient implements AutoCloseable {
   private final QueryDeadline deadline;
   private final Admin admin;
   private final LoggedMessage.Hasher hasher = new LoggedMessage.Hasher();
-  private @Nullable KafkaConsumer<byte[], byte[]> consumer;
+  private @Nullable Consumer<byte[], byte[]> consumer;
 
   ClusterClient(ClusterLogin login, QueryDeadline deadline) {
     this.login = login;
     this.deadline = deadline;
     this.admin = Admin.create(withLogin(KafkaClientProperties.admin(login.servers(), request())));
+  }
+
+  /** Uses clients that exist already. */
+  ClusterClient(
+      ClusterLogin login, QueryDeadline deadline, Admin admin, Consumer<byte[], byte[]> consumer) {
+    this.login = login;
+    this.deadline = deadline;
+    this.admin = admin;
+    this.consumer = consumer;
   }
 
   /** Keeps a query of an hour from waiting that long for a broker that has gone. */
@@ -183,7 +193,7 @@ final class ClusterClient implements AutoCloseable {
   }
 
   private void poll(
-      KafkaConsumer<byte[], byte[]> client,
+      Consumer<byte[], byte[]> client,
       Map<TopicPartition, Bounds> open,
       Predicate<ConsumerRecord<byte[], byte[]>> reader)
       throws UnansweredException {
@@ -226,7 +236,7 @@ final class ClusterClient implements AutoCloseable {
     };
   }
 
-  private KafkaConsumer<byte[], byte[]> consumer() {
+  private Consumer<byte[], byte[]> consumer() {
     if (consumer == null) {
       Map<String, Object> settings = KafkaClientProperties.consumer(login.servers(), request());
       settings.put("isolation.level", "read_committed");

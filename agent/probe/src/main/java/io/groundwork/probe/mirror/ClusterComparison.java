@@ -4,9 +4,7 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorAnswer.Flaw;
-import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
-import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
 import java.util.ArrayList;
@@ -26,28 +24,38 @@ import org.jspecify.annotations.Nullable;
 /** Finds what keeps the target of a mirror from taking the place of the source. */
 final class ClusterComparison {
   private static final Bounds NO_MESSAGES = new Bounds(0, 0);
-  private static final int WORKER_MILLIS = 10_000;
 
-  private final MirrorQuery.Compare query;
+  private final Map<String, String> topicIds;
   private final MirrorSelection selection;
   private final ClusterClient source;
   private final ClusterClient target;
-  private final MirrorProgress progress = new MirrorProgress();
+  private final MirrorProgress progress;
   private final Map<Flaw, List<String>> flaws = new TreeMap<>();
   private Map<TopicPartition, OffsetPairs> pairs = Map.of();
   private Map<TopicPartition, Bounds> sourceBounds = Map.of();
   private Map<TopicPartition, Bounds> targetBounds = Map.of();
 
-  ClusterComparison(MirrorQuery.Compare query, ClusterClient source, ClusterClient target) {
-    this.query = query;
-    this.selection = query.route().selection();
+  /**
+   * @param topicIds as recorded
+   * @param progress has the positions that the workers have stored, if they have answered
+   */
+  ClusterComparison(
+      MirrorSelection selection,
+      Map<String, String> topicIds,
+      MirrorProgress progress,
+      ClusterClient source,
+      ClusterClient target) {
+    this.selection = selection;
+    this.topicIds = topicIds;
+    this.progress = progress;
     this.source = source;
     this.target = target;
   }
 
   MirrorAnswer.Readiness compare() throws UnansweredException, InterruptedException {
     // The positions come first, so that they never lie beyond the ends that are read next.
-    readProgress();
+    pairs = new MirrorMakerTopics(target, selection).pairs();
+    progress.addPairs(pairs);
     SortedMap<String, TopicDescription> topics = source.topics(selection::hasTopic);
     SortedMap<String, TopicDescription> copies = target.topics(selection::writes);
     sourceBounds = source.bounds(topics.values());
@@ -81,16 +89,6 @@ final class ClusterComparison {
           && progress.copied(original) < 0) {
         add(Flaw.TOPIC_FOREIGN, copy.topic());
       }
-    }
-  }
-
-  private void readProgress() throws UnansweredException, InterruptedException {
-    pairs = new MirrorMakerTopics(target, selection).pairs();
-    progress.addPairs(pairs);
-    try {
-      progress.addStored(query.site().worker(), selection, new QueryDeadline(WORKER_MILLIS));
-    } catch (UnansweredException e) {
-      // The gates of the workers report that. The pairs can only make the backlog look larger.
     }
   }
 
@@ -130,7 +128,7 @@ final class ClusterComparison {
           pairs(partition)
               .lost(
                   progress.copied(partition), bounds(partition).start(), here.start(), isCompacted);
-      if (wasDeletedHere(pairs(partition).all(), here)) {
+      if (pairs(partition).wasDeleted(here)) {
         add(Flaw.COPY_DELETED, selection.prefix() + topic.name());
       }
     }
@@ -139,23 +137,10 @@ final class ClusterComparison {
     }
   }
 
-  /**
-   * A new topic begins at 0. A small step back may be the late pair of a worker that was cut off.
-   */
-  private static boolean wasDeletedHere(List<OffsetPair> pairs, Bounds here) {
-    for (int i = 0; i < pairs.size(); i++) {
-      if (pairs.get(i).target() >= here.end()
-          || (i > 0 && pairs.get(i).target() < pairs.get(i - 1).target() / 2)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** A topic that appeared after the install has no recorded id; its oldest known copy tells. */
   private boolean isRecreated(TopicDescription topic, List<TopicPartition> partitions)
       throws UnansweredException {
-    String recorded = query.topicIds().get(topic.name());
+    String recorded = topicIds.get(topic.name());
     if (recorded != null && !topic.topicId().equals(Uuid.ZERO_UUID)) {
       return !recorded.equals(topic.topicId().toString());
     }
@@ -176,7 +161,7 @@ final class ClusterComparison {
   /** Compaction may have removed either message, which proves nothing. */
   private boolean differs(TopicPartition partition, OffsetPair pair) throws UnansweredException {
     if (pair.target() >= boundsHere(partition).end()
-        || wasDeletedHere(pairs(partition).all(), boundsHere(partition))) {
+        || pairs(partition).wasDeleted(boundsHere(partition))) {
       return false;
     }
     List<LoggedMessage> original =

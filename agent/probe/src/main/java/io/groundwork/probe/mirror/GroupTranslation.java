@@ -4,7 +4,6 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.MirrorAnswer;
-import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.mirror.ClusterClient.Bounds;
@@ -41,12 +40,13 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
 
   /** Finds the positions in one partition. */
   private interface Finder {
-    List<GroupPosition> find(TopicPartition partition) throws UnansweredException;
+    List<GroupPosition> find(TopicPartition partition)
+        throws UnansweredException, InterruptedException;
   }
 
   /** Compares the unread messages of the source with the target's. */
   MirrorAnswer.Positions byComparing(
-      ClusterClient source, MirrorProgress progress, MirrorQuery.Translate query)
+      ClusterClient source, MirrorProgress progress, boolean isCopying, String from)
       throws UnansweredException, InterruptedException {
     var readers = readers(source, selection::hasTopic);
     var readersHere = readers(target, selection::writes);
@@ -57,9 +57,10 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
     Map<TopicPartition, Bounds> targetBounds = target.bounds(copies.values());
     Set<String> compacted = compacted(source, topics.keySet());
     Set<String> compactedHere = compacted(target, copies.keySet());
+    CopyEnds ends = new CopyEnds(new MirrorMakerTopics(target, selection));
     return page(
         targetBounds.keySet(),
-        query.from(),
+        from,
         copy -> {
           TopicPartition partition = original(copy);
           Bounds here = Objects.requireNonNull(targetBounds.get(copy));
@@ -68,26 +69,34 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
             return List.of();
           }
           Map<String, OffsetAndMetadata> offsets = readers.getOrDefault(partition, Map.of());
+          BackwardReader originals =
+              new BackwardReader(
+                  source.log(partition, false),
+                  there.start(),
+                  Math.min(there.end(), progress.copied(partition) + 1));
+          // If the source has deleted all its messages, no comparison shows where the copies end.
+          Place latest =
+              isCopying || offsets.isEmpty() || here.isEmpty() || originals.peek(0) != null
+                  ? null
+                  : ends.of(copy, here);
           Map<Long, Place> places =
               new OffsetTranslation(
-                      new BackwardReader(
-                          source.log(partition, false),
-                          there.start(),
-                          Math.min(there.end(), progress.copied(partition) + 1)),
+                      originals,
                       new BackwardReader(target.log(copy, true), here.start(), here.end()),
                       compacted.contains(partition.topic()) && compactedHere.contains(copy.topic())
                           ? OffsetTranslation.MOST_KEYS
                           : 0,
-                      query.isCopying())
+                      isCopying)
                   .of(offsets.values().stream().map(OffsetAndMetadata::offset).toList());
           List<GroupPosition> positions = new ArrayList<>();
           offsets.forEach(
               (group, offset) -> {
-                Place place = Objects.requireNonNull(places.get(offset.offset()));
+                Place found = Objects.requireNonNull(places.get(offset.offset()));
+                Place place = latest != null && latest.offset() < found.offset() ? latest : found;
                 OffsetAndMetadata present = readersHere.getOrDefault(copy, Map.of()).get(group);
                 // Consumers that have moved early read again what they have read here.
                 long read =
-                    present == null || query.isCopying()
+                    present == null || isCopying
                         ? 0
                         : Math.max(0, present.offset() - place.offset());
                 positions.add(
@@ -200,7 +209,7 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
                   Place place =
                       place(last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
                   positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
-                } else if (takesPrecautions && !here.isEmpty()) {
+                } else if (takesPrecautions) {
                   positions.add(
                       position(group, copy, "", new Place(here.start(), 0, Basis.PRECAUTION)));
                 }
@@ -214,7 +223,7 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
    * crash.
    */
   static Place place(@Nullable Checkpoint last, OffsetPairs pairs, Bounds here) {
-    if (last == null) {
+    if (last == null || pairs.wasDeleted(here)) {
       return new Place(here.start(), here.end() - here.start(), Basis.BEGINNING);
     }
     OffsetPairs.OffsetPair pair = pairs.before(last.source());
@@ -239,7 +248,8 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
   }
 
   private static MirrorAnswer.Positions page(
-      Set<TopicPartition> partitions, String from, Finder finder) throws UnansweredException {
+      Set<TopicPartition> partitions, String from, Finder finder)
+      throws UnansweredException, InterruptedException {
     TreeMap<String, TopicPartition> byName = new TreeMap<>();
     partitions.forEach(partition -> byName.put(partition.toString(), partition));
     QueryDeadline full = new QueryDeadline(PAGE_MILLIS);

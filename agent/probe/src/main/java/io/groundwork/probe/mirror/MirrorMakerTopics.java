@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the topics in which MirrorMaker notes its pairs of offsets and its checkpoints. */
 record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
@@ -35,6 +37,44 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
                 .all()
                 .add(new OffsetPairs.OffsetPair(value.getLong(), value.getLong())));
     return pairs;
+  }
+
+  /**
+   * Returns the offset of the last noted copy, by the partition of the target. A worker notes its
+   * last copy whenever it stores its positions. Later messages may be those of other producers.
+   *
+   * @param most how many of the topic's last records to read
+   */
+  Map<TopicPartition, Long> lastCopies(long most) throws UnansweredException, InterruptedException {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    read(
+        last(selection.pairsTopic(), most),
+        (key, value) ->
+            offsets.put(
+                new TopicPartition(selection.prefix() + text(key), key.getInt()),
+                value.getLong(value.position() + Long.BYTES)));
+    return offsets;
+  }
+
+  /** Returns the newest timestamp among the last copies; null if the target has none of them. */
+  @Nullable Long lastCopyMillis() throws UnansweredException, InterruptedException {
+    Map<TopicPartition, Long> offsets = lastCopies(RECENT);
+    Map<TopicPartition, ClusterClient.Bounds> ranges =
+        target.bounds(target.topics(selection::writes).values());
+    ranges.replaceAll(
+        (copy, all) -> {
+          long last = offsets.getOrDefault(copy, -1L);
+          return new ClusterClient.Bounds(
+              Math.max(all.start(), last), Math.min(all.end(), last + 1));
+        });
+    AtomicLong newest = new AtomicLong(-1);
+    target.read(
+        ranges,
+        message -> {
+          newest.accumulateAndGet(message.timestamp(), Math::max);
+          return false;
+        });
+    return newest.get() < 0 ? null : newest.get();
   }
 
   /**

@@ -40,9 +40,7 @@ final class MirrorProgress {
 
   /** Adds the last pairs, which are often newer, and can be read while no worker runs. */
   void addPairs(Map<TopicPartition, OffsetPairs> pairs) {
-    pairs.forEach(
-        (partition, own) ->
-            copied.merge(partition, own.all().get(own.all().size() - 1).source(), Long::max));
+    pairs.forEach((partition, own) -> copied.merge(partition, own.last().source(), Long::max));
   }
 
   /** Returns the offset of the last copied message; -1 if there is none. */

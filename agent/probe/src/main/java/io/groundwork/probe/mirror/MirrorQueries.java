@@ -10,7 +10,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
-import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
@@ -27,8 +26,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -40,8 +37,8 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers the queries that log in to the clusters of a mirror. Each has clients of its own. */
 public record MirrorQueries(QueryDeadline deadline) {
-  private static final int MOST_RIGHTS = 1000;
   private static final int CONNECT_MILLIS = 5000;
+  private static final int WORKER_MILLIS = 10_000;
 
   /** Works with one cluster. */
   private interface Work {
@@ -153,12 +150,27 @@ public record MirrorQueries(QueryDeadline deadline) {
 
   public Answer compare(MirrorQuery.Compare query)
       throws UnansweredException, InterruptedException {
+    MirrorSelection selection = query.route().selection();
+    MirrorProgress progress = storedOrNone(query.site(), selection);
     return in(
         query.route().source(),
         source ->
             in(
                 query.route().target(),
-                target -> new ClusterComparison(query, source, target).compare()));
+                target ->
+                    new ClusterComparison(selection, query.topicIds(), progress, source, target)
+                        .compare()));
+  }
+
+  private static MirrorProgress storedOrNone(MirrorQuery.Site site, MirrorSelection selection)
+      throws InterruptedException {
+    try {
+      return new MirrorProgress()
+          .addStored(site.worker(), selection, new QueryDeadline(WORKER_MILLIS));
+    } catch (UnansweredException e) {
+      // The gates of the workers report that. The pairs can only make the backlog look larger.
+      return new MirrorProgress();
+    }
   }
 
   public Answer backlog(MirrorQuery.ReadBacklog query)
@@ -194,7 +206,7 @@ public record MirrorQueries(QueryDeadline deadline) {
                               each.entry().operation().name(),
                               each.pattern().resourceType().name(),
                               WriteBlocks.text(each.pattern())))
-                  .limit(MOST_RIGHTS)
+                  .limit(MirrorAnswer.Rights.MOST)
                   .toList());
         });
   }
@@ -230,7 +242,7 @@ public record MirrorQueries(QueryDeadline deadline) {
                 route.target(),
                 target ->
                     new GroupTranslation(route.selection(), target)
-                        .byComparing(source, progress, query)));
+                        .byComparing(source, progress, query.isCopying(), query.from())));
   }
 
   public Answer checkpoints(MirrorQuery.ReadCheckpoints query)
@@ -250,18 +262,9 @@ public record MirrorQueries(QueryDeadline deadline) {
           MirrorMakerTopics notes = new MirrorMakerTopics(target, selection);
           long before = notes.progress();
           Thread.sleep(query.watchedMillis());
-          AtomicLong latest = new AtomicLong(-1);
-          boolean unused =
-              new AdminPages(target.admin(), deadline)
-                  .offsets(
-                      ClusterClient.partitions(target.topics(selection::writes).values()),
-                      partition -> OffsetSpec.maxTimestamp(),
-                      List.of(),
-                      (partition, found) -> latest.accumulateAndGet(found.timestamp(), Long::max));
-          long newest = latest.get();
           GroupOffsets groups = new GroupOffsets(target);
           return new MirrorAnswer.Copies(
-              newest < 0 ? null : newest,
+              notes.lastCopyMillis(),
               NameSample.of(groups.active(groups.selected(selection), Set.of(), selection::writes)),
               notes.progress() != before);
         });

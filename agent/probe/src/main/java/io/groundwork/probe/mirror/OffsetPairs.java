@@ -27,6 +27,24 @@ record OffsetPairs(List<OffsetPair> all) {
     }
   }
 
+  OffsetPair last() {
+    return all.get(all.size() - 1);
+  }
+
+  /**
+   * Checks whether the copy was deleted or cut short, so that older pairs name other messages. A
+   * new topic begins at 0. A small step back may be the late pair of a worker that was cut off.
+   */
+  boolean wasDeleted(ClusterClient.Bounds copy) {
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).target() >= copy.end()
+          || (i > 0 && all.get(i).target() < all.get(i - 1).target() / 2)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Returns the last pair after which every copied message from an offset on follows; null if none
    * is known.

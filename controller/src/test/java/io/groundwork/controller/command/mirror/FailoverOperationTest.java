@@ -146,6 +146,28 @@ class FailoverOperationTest {
   }
 
   @Test
+  void aSourceThatIsSwitchedOffAfterTheStopCostsNoProvedPosition() {
+    clusters.answersAfterStop.put(MirrorQuery.ReadBacklog.class, DOWN);
+
+    assertThat(failOver(Kind.PLANNED)).as(output).isZero();
+
+    assertThat(clusters.committed).isNotEmpty();
+    assertThat(output).contains("the source was not asked for messages that came after the stop");
+  }
+
+  @Test
+  void messagesThatTheSourceReceivesAfterTheStopAreAnError() {
+    clusters.answersAfterStop.put(
+        MirrorQuery.ReadBacklog.class,
+        new MirrorAnswer.Backlog(5, 1, NameSample.of(List.of("orders"))));
+
+    assertThat(failOver(Kind.PLANNED)).as(output).isEqualTo(3);
+
+    assertThat(clusters.committed).isNotEmpty();
+    assertThat(output).contains("has received 5 messages in orders since the mirror stopped");
+  }
+
+  @Test
   void neitherARehearsalNorARefusedQuestionChangesAnything() {
     clusters.encryptSource();
 

@@ -193,7 +193,7 @@ public final class Mirror {
         nodeQueries.ask(
             host(),
             new MirrorQuery.ReadCopies(
-                route.target(), selection(), (int) watched.toMillis(), MILLIS)),
+                route.target(), selection(), site().libraries(), (int) watched.toMillis(), MILLIS)),
         MirrorAnswer.Copies.class);
   }
 

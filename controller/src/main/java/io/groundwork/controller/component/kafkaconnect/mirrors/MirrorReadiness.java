@@ -236,6 +236,12 @@ public final class MirrorReadiness {
         return;
       }
       rights = read.all();
+      if (rights.size() >= MirrorAnswer.Rights.MOST) {
+        warn(
+            "only " + rights.size() + " rights of the source are compared",
+            "others may be missing here",
+            "Compare them yourself.");
+      }
     }
     List<String> missing =
         SourceRights.missing(rights, mirror.selection(), mirror.listed().inventory());

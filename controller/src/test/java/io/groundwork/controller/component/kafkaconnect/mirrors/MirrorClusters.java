@@ -50,6 +50,9 @@ public final class MirrorClusters implements NodeQueries {
   /** Answers that replace the usual ones, by the type of the query. */
   public final Map<Class<?>, Answer> answers = new ConcurrentHashMap<>();
 
+  /** The same, from the first request that stops a connector on. */
+  public final Map<Class<?>, Answer> answersAfterStop = new ConcurrentHashMap<>();
+
   public final Set<String> blocks = ConcurrentHashMap.newKeySet();
   public final List<GroupPosition> committed = new CopyOnWriteArrayList<>();
   public volatile @Nullable MirrorRecord stored =
@@ -139,6 +142,7 @@ public final class MirrorClusters implements NodeQueries {
     } else if (query instanceof ConnectQuery.Put put) {
       workers.runs(put.name(), put.settings());
     } else if (query instanceof ConnectQuery.SetState set) {
+      answers.putAll(answersAfterStop);
       var state = new ConnectorState.Instance(set.state().state(), null, null);
       workers.present.computeIfPresent(
           set.name(),

@@ -6,12 +6,14 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +72,17 @@ class MirrorReadinessTest {
                 prefixed,
                 clusters.standby.inventory()))
         .containsExactly("shop may WRITE topic prod.orders", "shop may READ group orders-shop");
+  }
+
+  @Test
+  void aSourceWithMoreRightsThanAreReadIsNamed() {
+    clusters.standby.set(MirrorClusters.PROD + "/from", "{brokers: '10.78.0.11:9092'}");
+    KafkaRight right = new KafkaRight("shop", "READ", "TOPIC", "orders");
+    clusters.answers.put(
+        MirrorQuery.ReadRights.class,
+        new MirrorAnswer.Rights(Collections.nCopies(MirrorAnswer.Rights.MOST, right)));
+
+    assertThat(findings()).contains("WARNING only 1000 rights of the source are compared");
   }
 
   @Test

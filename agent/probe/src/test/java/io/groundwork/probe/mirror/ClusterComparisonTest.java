@@ -1,0 +1,70 @@
+package io.groundwork.probe.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.MirrorAnswer.Flaw;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ClusterComparisonTest {
+  private final FakeCluster source =
+      new FakeCluster().write("orders", 0, 10).commit("shop", "orders", 10);
+  private final FakeCluster target =
+      new FakeCluster()
+          .write("orders", 0, 10)
+          .pair("orders", 9, 9)
+          .checkpoint("shop", "orders", 10, 10);
+
+  private Map<Flaw, NameSample> flaws() throws UnansweredException, InterruptedException {
+    return new ClusterComparison(
+            FakeCluster.selection("", "*"),
+            Map.of(),
+            new MirrorProgress(),
+            source.client(),
+            target.client())
+        .compare()
+        .flaws();
+  }
+
+  private static Map<Flaw, NameSample> only(Flaw flaw, String name) {
+    return Map.of(flaw, NameSample.of(List.of(name)));
+  }
+
+  @Test
+  void aGroupThatWasRewoundBeforeItsCheckpointHasNotArrived()
+      throws UnansweredException, InterruptedException {
+    assertThat(flaws()).isEmpty();
+
+    source.commit("shop", "orders", 2);
+
+    assertThat(flaws()).isEqualTo(only(Flaw.GROUP_MISSING, "shop"));
+  }
+
+  @Test
+  void aSelectedTopicWithMessagesOfItsOwnIsNamed()
+      throws UnansweredException, InterruptedException {
+    target.write("audit", 0, 1).write("empty", 0, 0);
+
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_FOREIGN, "audit"));
+  }
+
+  @Test
+  void aCopyThatWasDeletedIsNamed() throws UnansweredException, InterruptedException {
+    source.write("orders", 10, 12);
+    target.pair("orders", 11, 0);
+
+    assertThat(flaws()).isEqualTo(only(Flaw.COPY_DELETED, "orders"));
+  }
+
+  @Test
+  void aSourceTopicWithoutARecordedIdIsToldByItsMessagesWhenItIsCreatedAgain()
+      throws UnansweredException, InterruptedException {
+    source.write("audit", 50, 60);
+    target.write("audit", 0, 5).pair("audit", 4, 4);
+
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_RECREATED, "audit"));
+  }
+}
