@@ -70,6 +70,14 @@ class MembersWithoutDataTest {
   }
 
   @Test
+  void restartRefusesAServingMemberThatWouldComeBackWithoutItsData() {
+    scenario.nodes.get("c").drift.clear();
+    scenario.run(new RestartCommand());
+
+    assertRefused();
+  }
+
+  @Test
   void missingDataIsReportedBeforeMissingFiles() {
     scenario.nodes.get("c").differs(CONF, "missing");
     scenario.run(new StartCommand());
@@ -147,7 +155,7 @@ class MembersWithoutDataTest {
     public List<Finding> membersWithoutData(
         List<String> starting, List<String> restarting, NodeQueries nodeQueries) {
       checkedHosts.add(starting);
-      return isFoundByPlan && starting.contains("c")
+      return isFoundByPlan && (starting.contains("c") || restarting.contains("c"))
           ? List.of(
               RollingRestartPolicy.missingData(
                   "c", "nothing there", "it would forget", "Mount it."))

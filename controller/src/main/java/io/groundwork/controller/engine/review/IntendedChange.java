@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
@@ -66,6 +67,16 @@ public interface IntendedChange {
       Planner planner = new Planner(context);
       ClusterPlan whole = planner.plan(hosts);
       return new OfServices(planner.plan(whole.phaseList().services(as), hosts), whole);
+    }
+
+    /** Also checks the members that restart although they match the inventory. */
+    @Override
+    public List<Finding> membersWithoutData(NodeQueries nodeQueries) {
+      List<Finding> found = IntendedChange.super.membersWithoutData(nodeQueries);
+      boolean restarts = plan.drifted().anyMatch(i -> i.resource() instanceof ServiceRestarted);
+      return found.isEmpty() && restarts
+          ? new PlanEffects(plan, nodeQueries, Map.of()).membersWithoutData()
+          : found;
     }
   }
 
