@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.LiveStages;
@@ -169,8 +170,13 @@ public final class KeyRetirement implements LiveStages {
     return run.plan(
         planContext,
         run.phases(planContext, Set.copyOf(keys.members()), keys.services()).stream()
-            .map(phase -> phase.has(KafkaTopics.class) ? phase.with(Map.of()) : phase)
+            .map(phase -> isForTopics(phase) ? phase.with(Map.of()) : phase)
             .toList());
+  }
+
+  /** Only install applies such a phase, so its drift must not postpone the restarts. */
+  private static boolean isForTopics(Phase phase) {
+    return phase.has(KafkaTopics.class) || phase.has(KafkaAcceptances.class);
   }
 
   /** A member that kept its old key would be locked out. */

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.fixture.RecordingRun;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
@@ -141,6 +142,20 @@ class KeyRetirementTest {
   void aMemberThatCannotBeReachedIsNotLockedOut() {
     cluster.ofFirstRelease().hosts().unreachable("node3");
     assertPostponed("node3");
+  }
+
+  @Test
+  void whatARebuildLeavesToInstallDoesNotCountAsAnotherChange() {
+    cluster
+        .hosts()
+        .set(
+            "/components/kafka/topics",
+            "{orders: {partitions: 1, retention: 1d, accept: [retention/1d]}}");
+    cluster.write(cluster.keys().retirementRecord(Set.of()));
+
+    keys.lockOut(cluster.hosts().planContext());
+
+    assertThat(applied).isNotEmpty().noneMatch(TopicPhases::changesTopics);
   }
 
   @Test
