@@ -26,6 +26,11 @@ public final class SshRoute {
     return target.host();
   }
 
+  /** Returns the name or address that SSH connects to at its end. */
+  public String address() {
+    return target.address();
+  }
+
   /**
    * Checks whether the host of another route is one of the bastions, or is named in a ProxyCommand.
    *

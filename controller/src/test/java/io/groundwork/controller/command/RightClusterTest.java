@@ -205,6 +205,16 @@ class RightClusterTest {
     assertThat(hosts.errors()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a.test", "10.0.0.1"})
+  void theNameOfARouterPassesIfSshConnectsToIt(String target) {
+    hosts.run.edits.put("/hosts/a/ssh", "{address: " + target + "}");
+    hosts.node("a").facts.addresses("10.1.1.1");
+    hosts.run(ChangingCommand.STOP);
+
+    assertThat(hosts.errors()).isEmpty();
+  }
+
   @Test
   void aNameThatLeadsElsewhereIsAnotherMachine() {
     hosts.run.edits.put("/hosts/a/ssh", "{address: 192.0.2.7}");

@@ -10,6 +10,7 @@ import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.ssh.SshRoute;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,9 @@ record MachineIdentity(RunContext context) {
       boolean isDirect = host.ssh().config() == null && host.ssh().address() == null;
       List<String> resolved = isDirect ? List.of() : resolve(host);
       // Debian's /etc/hosts has the machine's own name at a loopback address.
-      if (isDirect || resolved.stream().anyMatch(a -> has(facts, a) || a.startsWith("127."))) {
+      if (isDirect
+          || resolved.stream().anyMatch(a -> has(facts, a) || a.startsWith("127."))
+          || connectsTo(host, resolved)) {
         return List.of();
       }
       address += resolved.isEmpty() ? ", which does not resolve there," : " " + resolved;
@@ -68,6 +71,12 @@ record MachineIdentity(RunContext context) {
                 + host.name()
                 + ".address to one of its addresses. If SSH uses another one, set ssh.address, too.");
     return findings.all();
+  }
+
+  /** Behind NAT, the name is that of a router. It still leads to the host if SSH goes there. */
+  private static boolean connectsTo(Host host, List<String> resolved) {
+    String target = SshRoute.to(List.of(host)).get(0).address();
+    return target.equalsIgnoreCase(host.address()) || resolved.contains(target);
   }
 
   private List<String> resolve(Host host) {
