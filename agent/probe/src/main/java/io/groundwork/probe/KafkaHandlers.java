@@ -243,6 +243,7 @@ final class KafkaHandlers {
                           new ConfigEntry("listener.name." + listener + "." + setting, file),
                           AlterConfigOp.OpType.SET)));
     }
+    operations.removeIf(operation -> operation.configEntry().value().isEmpty());
     ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "" + query.node());
     Void unused =
         AdminFutures.get(

@@ -286,7 +286,7 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
    * @param servers host:port of the brokers, or of the controllers
    * @param node the id of the process
    * @param listeners names of its encrypted listeners, in lower case
-   * @param key path of the file with its key and certificate
+   * @param key path of the file with its key and certificate; empty to keep the one in use
    * @param trusted path of the file with the authorities
    */
   record ReloadCertificates(

@@ -19,12 +19,13 @@ import java.util.concurrent.TimeUnit;
  * @param unit the unit of the process; one that does not run reads the files at its start
  * @param host address of the process
  * @param port an encrypted port that requires certificates
- * @param certificate SHA-256 of the certificate, or of the whole chain if that can change alone
+ * @param certificate SHA-256 of the certificate, or of the whole chain if that can change alone;
+ *     empty if the process may show any
  * @param authorities names of the accepted authorities
  * @param servers addresses of the brokers, or of the controllers
  * @param node the id of the process
  * @param listeners names of its encrypted listeners, in lower case
- * @param key path of the file with its key and certificate
+ * @param key path of the file with its key and certificate; empty to keep the one in use
  * @param trusted path of the file with the authorities
  */
 public record KafkaCertificate(
@@ -89,7 +90,7 @@ public record KafkaCertificate(
             ? certificate
             : seen.getOrDefault(NodeQuery.TlsServer.CERTIFICATE, "");
     return new Drift.Collector()
-        .compare("certificate", shown, certificate)
+        .compare("certificate", certificate.isEmpty() ? "" : shown, certificate)
         .compare("authorities", seen.getOrDefault(NodeQuery.TlsServer.AUTHORITIES, ""), authorities)
         .drift();
   }

@@ -38,15 +38,7 @@ public final class AdvertisedNames {
     NetworkListener.of(host, facts).stream()
         .filter(NetworkListener::isEncrypted)
         .forEach(listener -> names.put(listener.name(), listener.advertised()));
-    names
-        .keySet()
-        .removeIf(listener -> hasOwnKeystore(Broker.settings(host).properties(), listener));
     return names;
-  }
-
-  private static boolean hasOwnKeystore(Map<String, String> properties, String listener) {
-    String prefix = ListenerLines.prefix(listener) + "ssl.keystore.";
-    return properties.keySet().stream().anyMatch(name -> name.startsWith(prefix));
   }
 
   /** Checks the names that the inventory alone shows. */

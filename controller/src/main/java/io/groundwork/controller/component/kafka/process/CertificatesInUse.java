@@ -37,7 +37,8 @@ public final class CertificatesInUse {
     List<String> forClients = new ArrayList<>(List.of(KafkaListeners.SCRAM));
     broker.networks().stream()
         .filter(NetworkListener::isEncrypted)
-        .filter(network -> !hasOwn(broker, network, "ssl.keystore."))
+        // A given certificate takes the place of a keystore in the listener's properties.
+        .filter(network -> given.isPresent() || !hasOwn(broker, network, "ssl.keystore."))
         // These trust another authority, and follow below.
         .filter(network -> network.login() != ClientLogin.COMPANY_CERTIFICATE)
         .forEach(network -> forClients.add(network.name()));
@@ -77,7 +78,8 @@ public final class CertificatesInUse {
                     lowerCase(forClients),
                     GivenCertificates.PATH,
                     identity.acceptedPath(planContext))));
-    if (given.isEmpty() && GivenCertificates.wereGiven(planContext.facts(host))) {
+    boolean wereGiven = given.isEmpty() && GivenCertificates.wereGiven(planContext.facts(host));
+    if (wereGiven) {
       // After a renewal the cluster has stored the path of the given one, which outlasts restarts.
       certificates.add(
           new KafkaCertificate(
@@ -95,40 +97,40 @@ public final class CertificatesInUse {
     }
     for (NetworkListener network : broker.networks()) {
       boolean trustsCompany = network.login() == ClientLogin.COMPANY_CERTIFICATE;
-      if (given.isPresent() && usesSasl(broker, network)) {
-        // The reload above includes it, but listeners take over the new file one after the other.
-        certificates.add(
-            new KafkaCertificate(
-                Broker.UNIT,
-                network.address(),
-                network.port(),
-                given.get().fingerprint(host),
-                "",
-                servers,
-                false,
-                broker.id(),
-                lowerCase(List.of(network.name())),
-                GivenCertificates.PATH,
-                identity.acceptedPath(planContext)));
-      } else if (given.isPresent() && (trustsCompany || trustsUsers(broker, network))) {
-        certificates.add(
-            new KafkaCertificate(
-                Broker.UNIT,
-                network.address(),
-                network.port(),
-                given.get().fingerprint(host),
-                trustsCompany
-                    ? names(given.get().authority())
-                    : identity.acceptedNames(planContext, host),
-                servers,
-                false,
-                broker.id(),
-                lowerCase(List.of(network.name())),
-                GivenCertificates.PATH,
-                trustsCompany
-                    ? GivenCertificates.AUTHORITY_PATH
-                    : identity.acceptedPath(planContext)));
+      boolean trustsUsers = trustsUsers(broker, network);
+      String shown;
+      String key;
+      if (given.isPresent() && (usesSasl(broker, network) || trustsCompany || trustsUsers)) {
+        // The reload above includes most, but listeners take over a new file one after the other.
+        shown = given.get().fingerprint(host);
+        key = GivenCertificates.PATH;
+      } else if (trustsUsers && hasOwn(broker, network, "ssl.keystore.")) {
+        // It keeps its certificate, but must refuse the retired keys of users.
+        shown = "";
+        key = "";
+      } else if (trustsUsers && wereGiven) {
+        // A change of the users has stored the path of the given one for this listener alone.
+        shown = ownFingerprint;
+        key = identity.keyPath();
+      } else {
+        continue;
       }
+      String users = trustsUsers ? identity.acceptedNames(planContext, host) : "";
+      certificates.add(
+          new KafkaCertificate(
+              Broker.UNIT,
+              network.address(),
+              network.port(),
+              shown,
+              trustsCompany ? names(given.orElseThrow().authority()) : users,
+              servers,
+              false,
+              broker.id(),
+              lowerCase(List.of(network.name())),
+              key,
+              trustsCompany
+                  ? GivenCertificates.AUTHORITY_PATH
+                  : identity.acceptedPath(planContext)));
     }
     return certificates;
   }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.process;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -13,6 +14,7 @@ import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.inventory.value.AddressSyntax;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,11 @@ public record ListenersTrusted(Broker broker) implements Gate {
       }
       ServiceAddress at = bound.on(broker.host().address());
       ServiceAddress named = advertised.on(broker.host().address());
+      if (!IpAddresses.isLiteral(named.host()) && !AddressSyntax.isHostName(named.host())) {
+        // Such as one with an underscore, which works for librdkafka.
+        proofs.add(named + " not tried: Java accepts no certificate for such a name");
+        continue;
+      }
       Answer answer =
           nodeQueries.ask(
               host(),

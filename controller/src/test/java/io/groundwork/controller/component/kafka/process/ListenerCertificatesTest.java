@@ -117,7 +117,7 @@ class ListenerCertificatesTest {
   }
 
   @Test
-  void everyListenerMustShowARenewedCertificateUnlessItHasAKeystoreOfItsOwn() {
+  void everyListenerShowsTheGivenCertificateEvenIfItsPropertiesNameAKeystore() {
     cluster.set(LISTENERS + "/partner", "{port: 9098}");
     cluster.set(
         "/components/kafka/properties",
@@ -128,7 +128,48 @@ class ListenerCertificatesTest {
                 each instanceof KafkaCertificate shown
                     && shown.key().equals(GivenCertificates.PATH))
         .map(each -> ((KafkaCertificate) each).port() + " " + ((KafkaCertificate) each).listeners())
-        .containsExactly("9094 [scram, office]", "9097 [office]");
+        .containsExactly("9094 [scram, office, partner]", "9097 [office]");
+    assertThat(cluster.file(PROPERTIES, "kafka", "node1").content())
+        .contains("listener.name.partner.ssl.keystore.location=" + GivenCertificates.PATH);
+    cluster.set(LISTENERS + "/partner/advertised", "k.example.org");
+    assertThat(cluster.validate("kafka").messages())
+        .anyMatch(message -> message.contains("listener partner connect to k.example.org"));
+  }
+
+  private List<KafkaCertificate> certificatesAt(int port) {
+    return cluster.resources("kafka", "node1").stream()
+        .filter(KafkaCertificate.class::isInstance)
+        .map(KafkaCertificate.class::cast)
+        .filter(each -> each.port() == port)
+        .toList();
+  }
+
+  @Test
+  void aListenerWithAKeystoreOfItsOwnKeepsItAndStillLocksUsersOut() {
+    cluster.remove("/components/security/certificates");
+    cluster.set(LISTENERS + "/office/login", "certificate");
+    cluster.set(
+        "/components/kafka/properties",
+        "{listener.name.office.ssl.keystore.location: /etc/office.pem}");
+    KafkaCertificate members = certificatesAt(9095).get(0);
+    assertThat(members.listeners()).doesNotContain("office");
+    assertThat(certificatesAt(9097))
+        .map(each -> List.of(each.certificate(), each.key(), each.authorities(), each.trusted()))
+        .containsExactly(List.of("", "", members.authorities(), members.trusted()));
+  }
+
+  @Test
+  void withoutTheSettingAListenerForCertificatesReturnsByItself() {
+    cluster.remove("/components/security/certificates");
+    cluster.set(LISTENERS + "/office/login", "certificate");
+    assertThat(certificatesAt(9097)).isEmpty();
+    cluster
+        .facts("node1")
+        .file(GivenCertificates.PATH + "#Valid until ", "Valid until 2030-01-01T00:00:00Z");
+    KafkaCertificate members = certificatesAt(9095).get(0);
+    assertThat(certificatesAt(9097))
+        .map(each -> List.of(each.certificate(), each.key(), each.authorities()))
+        .containsExactly(List.of(members.certificate(), members.key(), members.authorities()));
   }
 
   @Test
@@ -186,6 +227,22 @@ class ListenerCertificatesTest {
             "10.77.0.11:9094 10.77.0.11 /etc/kafka/clients-authority.pem",
             "10.77.0.11:9097 node1.example.com /etc/kafka/clients-authority.pem");
     assertThat(verdict.why()).isEqualTo("listener OFFICE as node1.example.com:443: no such name");
+  }
+
+  @Test
+  void aNameThatOnlyOtherClientsThanJavaAcceptDoesNotCloseTheGate() throws Exception {
+    X509Certificate own = issuing.server(keys, Days.YEAR, "*.example.com");
+    Answer refusal = handshake("TLSv1.3", "k_1.example.com", own, issuing.certificate());
+    assertThat(refusal).isInstanceOf(Answer.Failure.class);
+    cluster.set(LISTENERS + "/office/advertised", "k_1.example.com");
+    Verdict verdict =
+        checkGate(
+            (host, query) ->
+                ((NodeQuery.TlsClient) query).port() == 9097 ? refusal : new Answer.Text("2030"));
+    assertThat(verdict)
+        .isInstanceOf(Verdict.Pass.class)
+        .asString()
+        .contains("10.77.0.11:9094 until 2030", "k_1.example.com:443 not tried");
   }
 
   @ParameterizedTest
