@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -178,9 +179,13 @@ public final class ClusterServices {
     return running;
   }
 
-  /** A single member has the gates of a restart, which know that it comes back. */
+  /** A member or a group has the gates of a restart, which know that it comes back. */
   private List<Gate> stopGates(Phase phase, Set<String> hosts) {
     Set<String> members = members(phase, hosts);
+    GroupRestartPolicy groups = policy(phase).groups();
+    if (members.size() > 1 && groups != null) {
+      return groups.stopGates(members);
+    }
     List<Gate> own =
         members.size() == 1 ? policy(phase).stopGates(members.iterator().next()) : List.of();
     return own.isEmpty() ? component(phase).stopGates(planContext, members) : own;

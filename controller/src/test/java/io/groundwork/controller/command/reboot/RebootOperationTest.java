@@ -147,6 +147,8 @@ class RebootOperationTest extends RebootScenario {
         .startsWith(
             "reboots, in this order: b + d, c, a",
             "rack 2: c cannot go together with b, d: the members of keeper go one at a time");
+    assertThat(scenario.journal.at("gate [b, d] may go"))
+        .isBetween(0, scenario.journal.at("d apply resting broker.service"));
     assertThat(scenario.journal.at("d apply resting broker.service"))
         .isLessThan(scenario.journal.at("b reboots"));
     assertThat(scenario.journal.at("c apply resting broker.service"))

@@ -90,7 +90,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   @Override
   public @Nullable GroupRestartPolicy groups() {
     return brokers.all().get(0).settings().restart() == KafkaSettings.Restart.RACK
-        ? new RackRestart(brokers)
+        ? new RackRestart(brokers, planContext)
         : null;
   }
 

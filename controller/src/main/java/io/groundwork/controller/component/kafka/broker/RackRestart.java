@@ -5,15 +5,19 @@ import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.logins.ProviderAnswers;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * min.insync.replicas on other brokers. That also holds for topics that the inventory accepts as
  * unprotected, so a group never interrupts more than its brokers would one by one.
  */
-record RackRestart(Brokers brokers) implements GroupRestartPolicy {
+record RackRestart(Brokers brokers, PlanContext planContext) implements GroupRestartPolicy {
 
   @Override
   public String groupOf(String host) {
@@ -56,7 +60,12 @@ record RackRestart(Brokers brokers) implements GroupRestartPolicy {
 
   @Override
   public List<Gate> stopGates(Set<String> hosts) {
-    return List.of(new BrokersCanStop(brokers, brokers.ids(hosts)));
+    List<Gate> gates = new ArrayList<>();
+    for (String host : new TreeSet<>(hosts)) {
+      gates.addAll(ProviderAnswers.before(planContext, brokers.brokerOn(host)));
+    }
+    gates.add(new BrokersCanStop(brokers, brokers.ids(hosts)));
+    return gates;
   }
 
   private boolean isMigrating() {

@@ -118,8 +118,10 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     }
     Verdict accepted = checks.key(key, nodeTrials);
     if (accepted instanceof Verdict.Never) {
-      return new Verdict.Never(
-          "the KDC has another key for " + key.principal() + ": " + accepted.why());
+      String why = "the KDC has another key for " + key.principal() + ": " + accepted.why();
+      return logins.broker().host().accept().contains(KerberosChecks.CHECK)
+          ? new Verdict.Pass("no ticket was tried: " + why)
+          : new Verdict.Never(why);
     } else if (!(accepted instanceof Verdict.Pass)) {
       return new Verdict.Pass(
           "no ticket was tried: " + key.principal() + " gets none itself: " + accepted.why());

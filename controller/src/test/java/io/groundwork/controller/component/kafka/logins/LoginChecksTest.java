@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,28 @@ class LoginChecksTest {
     assertThat(restart(cluster)).isEmpty();
     assertThat(cluster.rollingRestartPolicy("kafka").stopGates("node2"))
         .doesNotHaveAnyElementsOfTypes(ProviderAnswers.class);
+  }
+
+  @Test
+  void eachBrokerOfARackAsksTheProviderBeforeTheyStopTogether() throws IOException {
+    PlanContextBuilder cluster = company.running().set("/components/kafka/restart", "rack");
+    assertThat(cluster.rollingRestartPolicy("kafka").groups().stopGates(Set.of("node1", "node3")))
+        .filteredOn(ProviderAnswers.class::isInstance)
+        .map(gate -> gate.host())
+        .containsExactly("node1", "node3");
+  }
+
+  @Test
+  void anOutdatedKeytabThatTheHostAcceptsDoesNotStopTheRunLater() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    servers.answers.put(LoginQuery.KeyAccepted.class, new Answer.Failure("Checksum failed", true));
+    assertThat(trial(cluster, "kerberos").attempt(servers)).isInstanceOf(Verdict.Never.class);
+    cluster.set("/hosts/node1/accept", "[kerberos]");
+    assertThat(preflight(cluster)).singleElement().asString().startsWith("W node1 kerberos");
+    assertThat(trial(cluster, "kerberos").attempt(servers))
+        .isInstanceOf(Verdict.Pass.class)
+        .asString()
+        .contains("no ticket was tried: the KDC has another key");
   }
 
   @Test
