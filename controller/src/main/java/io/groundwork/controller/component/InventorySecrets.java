@@ -33,7 +33,7 @@ public final class InventorySecrets {
 
   private InventorySecrets() {}
 
-  /** Settings in a map of a component, which know the secrets that are written in them. */
+  /** Settings of a component, or in one of its maps, which know the secrets written in them. */
   public interface Holder {
     List<String> secrets();
   }
@@ -77,17 +77,20 @@ public final class InventorySecrets {
    * @param seen the maps that were searched already, because hosts share most of them
    */
   private static void collect(Record settings, Set<Map<?, ?>> seen, List<Secret> into) {
+    collectHeld(settings, into);
     for (RecordComponent component : settings.getClass().getRecordComponents()) {
       if (Map.class.isAssignableFrom(component.getType())
           && value(settings, component) instanceof Map<?, ?> map
           && seen.add(map)) {
         map.forEach((name, value) -> collect(String.valueOf(name), String.valueOf(value), into));
-        for (Object value : map.values()) {
-          if (value instanceof Holder holder) {
-            holder.secrets().forEach(secret -> into.add(new Secret(secret)));
-          }
-        }
+        map.values().forEach(value -> collectHeld(value, into));
       }
+    }
+  }
+
+  private static void collectHeld(Object settings, List<Secret> into) {
+    if (settings instanceof Holder holder) {
+      holder.secrets().forEach(secret -> into.add(new Secret(secret)));
     }
   }
 

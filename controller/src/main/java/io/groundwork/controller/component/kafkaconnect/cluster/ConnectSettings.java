@@ -1,6 +1,8 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import io.groundwork.agent.secret.PluginSecrets;
 import io.groundwork.controller.component.DownloadPlace;
+import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
@@ -35,7 +37,16 @@ public record ConnectSettings(
             doc =
                 "Mirrors by name, which copy topics and groups from other clusters into this one.",
             value = "{}")
-        Map<String, MirrorSettings> mirrors) {
+        Map<String, MirrorSettings> mirrors)
+    implements InventorySecrets.Holder {
+
+  /** Converters and configuration providers are plug-ins, with their own names for passwords. */
+  @Override
+  public List<String> secrets() {
+    return properties.entrySet().stream()
+        .flatMap(each -> PluginSecrets.in(each.getKey(), each.getValue()).stream())
+        .toList();
+  }
 
   /** The file of a plug-in. */
   public record PluginArchive(

@@ -84,6 +84,19 @@ class ConnectorSecretsTest {
   }
 
   @Test
+  void noOutputShowsThePasswordOfTheWorkersConverter() {
+    String setting = "/components/kafka-connect/properties/value.converter.basic.auth.user.info";
+    cluster.hosts.set(setting, "'shop:hunter4'");
+    String former = cluster.hosts.file(Worker.PROPERTIES, Worker.NAME, "c1").content();
+    cluster.hosts.set(setting, "'shop:hunter5'");
+    File file = cluster.hosts.file(Worker.PROPERTIES, Worker.NAME, "c1");
+
+    assertThat(file.shown(file.content() + former)).contains("user.info").doesNotContain("hunter");
+    assertThat(InventorySecrets.mask(cluster.hosts.inventory()).apply("shop:hunter5 is wrong"))
+        .isEqualTo("******** is wrong");
+  }
+
+  @Test
   void aPasswordThatIsPartOfTheClassLeavesTheClassReadable(@TempDir Path folder)
       throws IOException {
     cluster.hosts.set(
