@@ -125,13 +125,13 @@ public final class ConnectorValidation {
           "'" + setting + "' of connector " + name + " is not a valid name of a setting", null);
     }
     String written = value;
-    for (String secret : secrets) {
+    for (String secret : PlannedConnector.filledIn(value, inventory)) {
       written = written.replace(secret, "");
     }
     return !secrets.isEmpty() && REFERENCE.matcher(written).find()
         ? new Violation(
             setting + " of connector " + name + " has both a secret and a reference for the worker",
-            "use only one kind: a worker looks up no references in the file of secrets")
+            "use no reference, or one for the whole value: a worker looks up none in the file of secrets")
         : null;
   }
 

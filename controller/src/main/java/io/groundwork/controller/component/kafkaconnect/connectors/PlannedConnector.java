@@ -80,15 +80,19 @@ final class PlannedConnector {
 
   /** Returns the secrets in a value: those that were filled in, and those that look like one. */
   static List<String> secretsIn(String setting, String value, Inventory inventory) {
-    Stream<String> filledIn =
-        inventory.secrets().stream()
-            .map(Secret::reveal)
-            .filter(
-                each ->
-                    each.length() < Masker.SHORTEST ? value.equals(each) : value.contains(each));
     return OWN_SETTINGS.contains(setting)
         ? List.of()
-        : Stream.concat(filledIn, PluginSecrets.in(setting, value).stream()).toList();
+        : Stream.concat(
+                filledIn(value, inventory).stream(), PluginSecrets.in(setting, value).stream())
+            .toList();
+  }
+
+  /** Returns the parts of a value that come from a source of secrets. */
+  static List<String> filledIn(String value, Inventory inventory) {
+    return inventory.secrets().stream()
+        .map(Secret::reveal)
+        .filter(each -> each.length() < Masker.SHORTEST ? value.equals(each) : value.contains(each))
+        .toList();
   }
 
   WantedConnector wanted() {

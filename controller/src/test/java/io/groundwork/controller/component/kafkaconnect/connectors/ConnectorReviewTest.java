@@ -205,6 +205,8 @@ class ConnectorReviewTest {
           /components/kafka-connect/connectors/shop/properties/tasks.max | 2 | use tasks
           /components/kafka-connect/connectors/shop/properties/name | other | set by Groundwork
           /components/kafka-connect/connectors/shop/properties/url | 'a://$${v:u}/?password=hunter3' | both a secret and a reference
+          /components/kafka-connect/connectors/shop/properties/url | 'a://$${v:user}:$${v:pw}@db1' | one for the whole value
+          /components/kafka-connect/connectors/shop/properties/a.sasl.jaas.config | 'a.B required password="$${v:pw}";' | one for the whole value
           /components/kafka-connect/connectors/shop/topics | {a*b: [read]} | not a valid topic
           /components/kafka-connect/connectors/shop/topics | {} | has no rights on any topic
           /components/kafka-connect/connectors/shop/properties/topics | 'shop.a, b' | may not read b
