@@ -4,7 +4,7 @@
 
   <groupId>io.groundwork</groupId>
   <artifactId>groundwork</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>Groundwork</name>
   <description>Turns a list of bare machines into verified ZooKeeper, Kafka, NFS and Kubernetes-ready nodes.</description>
@@ -365,6 +365,12 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${surefire.skip}</skipTests>
+          <forkCount>2</forkCount>
+          <!-- The tests end before the optimizing compiler would pay. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <systemPropertyVariables>
+            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
