@@ -14,6 +14,11 @@ public interface Problems {
   /** Adds a warning at the place with these keys. */
   void warning(String message, @Nullable String hint, String... place);
 
+  /** Checks whether the file has this place; false if the inventory is not that of a file. */
+  default boolean isWritten(String... place) {
+    return false;
+  }
+
   /** Adds a problem of another file that the inventory names. */
   void add(Problem problem);
 }

@@ -79,6 +79,11 @@ final class LocatedProblems implements Problems {
   }
 
   @Override
+  public boolean isWritten(String... place) {
+    return find(List.of(place)).depth == place.length;
+  }
+
+  @Override
   public void add(Problem problem) {
     problems.add(problem);
   }

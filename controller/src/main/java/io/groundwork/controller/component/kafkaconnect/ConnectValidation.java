@@ -51,6 +51,7 @@ final class ConnectValidation {
 
   void check() {
     if (hosts.isEmpty()) {
+      List.of("connectors", "mirrors").forEach(this::warnOfNoWorker);
       return;
     }
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
@@ -67,6 +68,17 @@ final class ConnectValidation {
       settings.check(h -> PortConflict.check(inventory, h, Worker.NAME, of(h).port()), "port");
       checkTopics();
       checkUser();
+    }
+  }
+
+  private void warnOfNoWorker(String setting) {
+    String[] place = {"components", Worker.NAME, setting};
+    if (problems.isWritten(place)
+        && inventory.hosts().values().stream().noneMatch(h -> h.roles().contains(Worker.NAME))) {
+      problems.warning(
+          "no host has the role " + Worker.NAME + ": the " + setting + " do not run",
+          "add " + Worker.NAME + " to the roles of a host",
+          place);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.execution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -9,6 +10,7 @@ import com.networknt.schema.SpecVersion.VersionFlag;
 import io.groundwork.controller.command.CommandLineFactory;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.inventory.schema.InventorySchema;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -30,8 +32,12 @@ class ExampleInventoriesTest {
 
   /** Runs the command without its output, and returns its exit code. */
   private static int validate(Path file) {
+    return validate(file, OutputStream.nullOutputStream());
+  }
+
+  private static int validate(Path file, OutputStream output) {
     PrintStream out = System.out;
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setOut(new PrintStream(output));
     try {
       return CommandLineFactory.run(System.nanoTime(), "validate", "-i", file.toString());
     } finally {
@@ -71,6 +77,25 @@ class ExampleInventoriesTest {
   void aSettingThatDoesNotFitKafka4IsRefused(String path, String value) {
     HostsYaml inventory = HostsYaml.read(EXAMPLES.resolve("three-nodes.yaml"));
     assertThat(validate(inventory.set(path, value).write())).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "connectors | {lines: {class: FileStreamSource}}",
+        "mirrors | {prod: {from: {brokers: k1:9092}, topics: [orders]}}"
+      })
+  void workWithoutAWorkerGetsAWarning(String setting, String value) {
+    HostsYaml inventory = HostsYaml.read(EXAMPLES.resolve("three-nodes.yaml"));
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    int exit =
+        validate(inventory.set("/components/kafka-connect/" + setting, value).write(), output);
+
+    assertThat(exit).isZero();
+    assertThat(output.toString(UTF_8).replaceAll("\\s+", " "))
+        .contains("no host has the role kafka-connect: the " + setting + " do not run");
   }
 
   @Test
