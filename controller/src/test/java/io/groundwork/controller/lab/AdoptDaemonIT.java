@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Takes over Kafka 2.4 that root has started without units, with its data in /tmp. */
-@Tag(Suite.ADOPTION)
+@Tag(Suite.KAFKA_2)
 @OnLab(LabState.BARE)
 @UnderLoad
 class AdoptDaemonIT {

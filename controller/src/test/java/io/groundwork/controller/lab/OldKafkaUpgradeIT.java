@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Takes a hand-made Kafka 2.8 over; then, under load, to 3.9, to controllers and to Kafka 4. */
 @UnderLoad
-@Tag(Suite.LAYOUTS)
+@Tag(Suite.KAFKA_2)
 @OnLab(LabState.BARE)
 class OldKafkaUpgradeIT {
   private final Lab lab;

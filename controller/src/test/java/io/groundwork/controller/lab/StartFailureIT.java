@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them. The error must name the cause, and the support archive must contain what a colleague needs,
  * without secrets.
  */
-@Tag(Suite.CHANGES)
+@Tag(Suite.FAULTS)
 @OnLab
 class StartFailureIT {
   private static final Duration LIMIT = Duration.ofMinutes(6);

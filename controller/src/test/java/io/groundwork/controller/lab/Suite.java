@@ -11,7 +11,7 @@ public final class Suite {
   /** Runs in {@code .ci/run}: the tests that best guard against lost data and broken upgrades. */
   static final String CI = "ci";
 
-  /** Faults during a change. */
+  /** Faults during a change, and starts that fail. */
   static final String FAULTS = "faults";
 
   /** First installations that are killed or interrupted. */
@@ -59,8 +59,11 @@ public final class Suite {
   /** Clusters that were made by hand: taking over, and handing back. */
   static final String ADOPTION = "adoption";
 
-  /** Further clusters that were made by hand, and the way from Kafka 2 to Kafka 4. */
+  /** Further clusters that were made by hand. */
   static final String LAYOUTS = "layouts";
+
+  /** The oldest clusters that can be taken over, and their way to Kafka 4. */
+  static final String KAFKA_2 = "kafka-2";
 
   /** Clusters without ZooKeeper that were made by hand. */
   static final String ADOPTED_KRAFT = "adopted-kraft";
