@@ -53,6 +53,9 @@ public sealed interface MirrorAnswer extends Answer {
   record Target(String clusterId, Map<String, MirrorRecord> mirrors, NameSample foreignTopics)
       implements MirrorAnswer {}
 
+  /** Some topics of the receiving cluster. */
+  record Topics(NameSample names) implements MirrorAnswer {}
+
   /**
    * What the mirror has not copied yet.
    *

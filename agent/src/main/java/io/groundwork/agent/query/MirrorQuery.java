@@ -36,6 +36,22 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
       implements MirrorQuery, NodeQuery.ReadOnly {}
 
   /**
+   * Examines the topics that an edit selects again. Answered with {@link MirrorAnswer.Topics}:
+   * those with messages that the mirror has not copied.
+   *
+   * @param copied a regular expression for the topics of the source that the mirror copies now
+   * @param positions those that its connector has stored
+   */
+  record FindOwnMessages(
+      ClusterLogin target,
+      MirrorSelection selection,
+      String copied,
+      ConnectAnswer.Offsets positions,
+      String libraries,
+      int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+
+  /**
    * Stores the record of a mirror. Answered with {@link Answer.Text}.
    *
    * @param stored null to delete it
@@ -94,8 +110,13 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
   }
 
   /** Does the same without the source, from MirrorMaker's checkpoints. */
-  record ReadCheckpoints(MirrorRoute route, String libraries, String from, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+  record ReadCheckpoints(MirrorRoute route, Site site, String from, int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {
+    @Override
+    public String libraries() {
+      return site.libraries();
+    }
+  }
 
   /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
   record ReadCopies(

@@ -36,6 +36,7 @@ class MirrorIT {
     lab.markDirty();
     sites.installBoth();
     installMirrors();
+    selectAgain();
     killTheWorker();
     failOverAndKillTheCommand();
     failOverAfterTheCrash();
@@ -49,12 +50,16 @@ class MirrorIT {
   private void installMirrors() throws ExecutionException, InterruptedException {
     MirrorOrders.write(source);
     source.create("clicks", Map.of("compression.type", "lz4"));
-    for (String topic : List.of("audit-eu", "audit-short", "audit-again")) {
+    for (String topic : List.of("audit-eu", "audit-short", "audit-again", "views")) {
       source.create(topic, Map.of("compression.type", "snappy"));
     }
-    for (String topic : List.of("clicks", "audit-eu", "audit-short", "audit-again")) {
+    for (String topic : List.of("clicks", "audit-eu", "audit-short", "audit-again", "views")) {
       source.write(topic, 20_000, Duration.ZERO);
     }
+    source.create("likes", Map.of());
+    source.write("likes", 150, Duration.ZERO);
+
+    source.expire("audit-eu", 50);
     source.commit("clicks-far", "clicks", 1000);
     source.commit("audit-far", "audit-eu", 7777);
     // These copies exist before the mirror. Otherwise they would get codecs that the tests lack.
@@ -67,7 +72,8 @@ class MirrorIT {
         .set(
             MirrorSites.MIRRORS + "/prod",
             "{from: {inventory: prod.yaml}, topics: [orders], groups: [orders-*]}")
-        .set(MirrorSites.MIRRORS + "/web", "{from: " + brokers + ", topics: [clicks]}")
+        .set(
+            MirrorSites.MIRRORS + "/web", "{from: " + brokers + ", topics: [clicks, views, likes]}")
         .set(
             MirrorSites.MIRRORS + "/law",
             "{from: " + brokers + ", topics: [audit-*], names: prefixed}");
@@ -78,6 +84,23 @@ class MirrorIT {
         .contains("0 messages and 0 s behind, with 1 topic and 3 groups")
         .doesNotContain("have not arrived");
     assertThat(standby("install").expectExit(0).changedResources()).isEmpty();
+    // MirrorMaker writes no checkpoint for an offset before the first message that it has copied.
+    source.commit("audit-old", "audit-eu", 0);
+  }
+
+  private void selectAgain() throws ExecutionException, InterruptedException {
+    String topics = MirrorSites.MIRRORS + "/web/topics";
+    sites.standby.set(topics, "[clicks]");
+    standby("install").expectExit(0);
+    target.write("likes", 1, Duration.ZERO);
+
+    sites.standby.set(topics, "[clicks, views, likes]");
+    assertThat(standby("install").expectExit(3).out())
+        .contains("messages of its own in likes")
+        .doesNotContain("views");
+
+    sites.standby.set(topics, "[clicks, views]");
+    standby("install").expectExit(0);
   }
 
   /** The worker has not stored its last positions, so it copies some clicks twice. */
@@ -128,7 +151,8 @@ class MirrorIT {
   private void loseTheSource() throws ExecutionException, InterruptedException {
     assertThat(standby("status").out())
         .as("after the mirror has jumped")
-        .contains("before they were copied: audit-short (up to 300)");
+        .contains("before they were copied: audit-short (up to 300)")
+        .containsPattern("groups that have not arrived: [^\"]*audit-old");
     lab.disconnect("node1");
 
     CommandOutput failover = standby("failover", "law", "--gone", "--yes").expectExit(0);
@@ -136,6 +160,9 @@ class MirrorIT {
     assertThat(failover.out()).contains("the last copied message is from");
     assertThat(target.repeats("audit-far", "law.audit-eu", 7777, 20_000))
         .isLessThanOrEqualTo(Math.min(100, MirrorSites.announced(failover, "audit-far")));
+
+    assertThat(failover.out()).contains("group audit-old repeats at most");
+    assertThat(target.repeats("audit-old", "law.audit-eu", 50, 20_000)).isZero();
 
     lab.reconnect("node1");
     source.write("audit-eu", 10, Duration.ZERO);

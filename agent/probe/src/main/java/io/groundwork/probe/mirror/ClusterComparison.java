@@ -79,14 +79,22 @@ final class ClusterComparison {
     return new MirrorAnswer.Readiness(topics.size(), groups, backlog, samples);
   }
 
-  /** Once the source has a topic of the same name, the mirror would write into it. */
+  /**
+   * Once the source has a topic of the same name, the mirror writes into it. The copy of its very
+   * first message then follows others.
+   */
   private void findForeignTopics(Set<String> topics, Map<String, TopicDescription> copies) {
     for (TopicPartition copy : ClusterClient.partitions(copies.values())) {
       TopicPartition original =
           new TopicPartition(copy.topic().substring(selection.prefix().length()), copy.partition());
-      if (!topics.contains(original.topic())
-          && !boundsHere(original).isEmpty()
-          && progress.copied(original) < 0) {
+      Bounds here = boundsHere(original);
+      boolean isThreatened =
+          !topics.contains(original.topic()) && !here.isEmpty() && progress.copied(original) < 0;
+      boolean isMixed =
+          pairs(original).all().stream()
+              .limit(1)
+              .anyMatch(first -> first.source() == 0 && first.target() > here.start());
+      if (isThreatened || isMixed) {
         add(Flaw.TOPIC_FOREIGN, copy.topic());
       }
     }

@@ -3,6 +3,7 @@ package io.groundwork.probe.mirror;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.mirror.ClusterClient.Bounds;
+import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
 import io.groundwork.probe.mirror.OffsetTranslation.Place;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyEnds {
   private final MirrorMakerTopics notes;
-  private @Nullable Map<TopicPartition, Long> lastCopies;
+  private @Nullable Map<TopicPartition, OffsetPair> lastCopies;
 
   CopyEnds(MirrorMakerTopics notes) {
     this.notes = notes;
@@ -24,9 +25,10 @@ final class CopyEnds {
   /** Returns the place after the last noted copy; the first offset if none is noted. */
   Place of(TopicPartition copy, Bounds here) throws UnansweredException, InterruptedException {
     if (lastCopies == null) {
-      lastCopies = notes.lastCopies(Long.MAX_VALUE);
+      lastCopies = notes.lastPairs(Long.MAX_VALUE);
     }
-    long offset = Math.max(here.start(), lastCopies.getOrDefault(copy, -1L) + 1);
+    long offset =
+        Math.max(here.start(), lastCopies.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target() + 1);
     return new Place(offset, Math.max(0, here.end() - offset), Basis.COMPARED);
   }
 }

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -175,17 +176,24 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
    * Uses the checkpoints. A group may have read on since, so all later messages count as repeats.
    * MirrorMaker writes none for an offset before its oldest pair, so a group begins at the first
    * offset wherever it has none.
+   *
+   * @param found the groups that MirrorMaker has found in the source
    */
-  MirrorAnswer.Positions byCheckpoints(String from)
+  MirrorAnswer.Positions byCheckpoints(List<String> found, String from)
       throws UnansweredException, InterruptedException {
     MirrorMakerTopics notes = new MirrorMakerTopics(target, selection);
     SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints =
         notes.checkpoints(Long.MAX_VALUE);
-    selection.groups().literals().stream()
-        .filter(selection::hasGroup)
-        .forEach(group -> checkpoints.putIfAbsent(group, Map.of()));
     Map<TopicPartition, OffsetPairs> pairs = notes.pairs();
     Map<TopicPartition, Bounds> bounds = target.bounds(target.topics(selection::writes).values());
+    // A killed fail-over has left the groups that it had found at the beginning.
+    Stream.of(
+            selection.groups().literals(),
+            found,
+            new GroupOffsets(target).atBeginning(selection, bounds))
+        .flatMap(List::stream)
+        .filter(selection::hasGroup)
+        .forEach(group -> checkpoints.putIfAbsent(group, Map.of()));
     Map<String, Set<String>> readers = new HashMap<>();
     checkpoints.forEach(
         (group, own) ->

@@ -2,6 +2,7 @@ package io.groundwork.probe.mirror;
 
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,35 +36,36 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
             pairs
                 .computeIfAbsent(partition(key), partition -> new OffsetPairs(new ArrayList<>()))
                 .all()
-                .add(new OffsetPairs.OffsetPair(value.getLong(), value.getLong())));
+                .add(new OffsetPair(value.getLong(), value.getLong())));
     return pairs;
   }
 
   /**
-   * Returns the offset of the last noted copy, by the partition of the target. A worker notes its
-   * last copy whenever it stores its positions. Later messages may be those of other producers.
+   * Returns the last noted copy, by the partition of the target. A worker tries to note its last
+   * copy whenever it stores its positions. Later messages may be those of other producers.
    *
    * @param most how many of the topic's last records to read
    */
-  Map<TopicPartition, Long> lastCopies(long most) throws UnansweredException, InterruptedException {
-    Map<TopicPartition, Long> offsets = new HashMap<>();
+  Map<TopicPartition, OffsetPair> lastPairs(long most)
+      throws UnansweredException, InterruptedException {
+    Map<TopicPartition, OffsetPair> pairs = new HashMap<>();
     read(
         last(selection.pairsTopic(), most),
         (key, value) ->
-            offsets.put(
+            pairs.put(
                 new TopicPartition(selection.prefix() + text(key), key.getInt()),
-                value.getLong(value.position() + Long.BYTES)));
-    return offsets;
+                new OffsetPair(value.getLong(), value.getLong())));
+    return pairs;
   }
 
   /** Returns the newest timestamp among the last copies; null if the target has none of them. */
   @Nullable Long lastCopyMillis() throws UnansweredException, InterruptedException {
-    Map<TopicPartition, Long> offsets = lastCopies(RECENT);
+    Map<TopicPartition, OffsetPair> pairs = lastPairs(RECENT);
     Map<TopicPartition, ClusterClient.Bounds> ranges =
         target.bounds(target.topics(selection::writes).values());
     ranges.replaceAll(
         (copy, all) -> {
-          long last = offsets.getOrDefault(copy, -1L);
+          long last = pairs.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target();
           return new ClusterClient.Bounds(
               Math.max(all.start(), last), Math.min(all.end(), last + 1));
         });

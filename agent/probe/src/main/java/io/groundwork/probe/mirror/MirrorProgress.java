@@ -25,8 +25,11 @@ final class MirrorProgress {
   /** Adds the positions that the workers have stored. */
   MirrorProgress addStored(RestEndpoint worker, MirrorSelection selection, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    for (ConnectAnswer.Position each :
-        new ConnectReader(worker, deadline).offsets(selection.messagesConnector()).all()) {
+    return add(new ConnectReader(worker, deadline).offsets(selection.messagesConnector()));
+  }
+
+  MirrorProgress add(ConnectAnswer.Offsets stored) {
+    for (ConnectAnswer.Position each : stored.all()) {
       String topic = each.partition().get("topic");
       String number = each.partition().get("partition");
       String offset = each.offset().get("offset");

@@ -13,6 +13,7 @@ import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.connect.ConnectReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -142,6 +143,14 @@ public record MirrorQueries(QueryDeadline deadline) {
         });
   }
 
+  public Answer ownMessages(MirrorQuery.FindOwnMessages query)
+      throws UnansweredException, InterruptedException {
+    MirrorProgress progress = new MirrorProgress().add(query.positions());
+    return in(
+        query.target(),
+        target -> new OwnMessages(query.selection(), progress, target).find(query.copied()));
+  }
+
   public Answer store(MirrorQuery.StoreRecord query)
       throws UnansweredException, InterruptedException {
     return in(
@@ -247,10 +256,13 @@ public record MirrorQueries(QueryDeadline deadline) {
 
   public Answer checkpoints(MirrorQuery.ReadCheckpoints query)
       throws UnansweredException, InterruptedException {
+    MirrorSelection selection = query.route().selection();
+    List<String> found =
+        new ConnectReader(query.site().worker(), new QueryDeadline(60_000))
+            .mirroredGroups(selection.groupsConnector());
     return in(
         query.route().target(),
-        target ->
-            new GroupTranslation(query.route().selection(), target).byCheckpoints(query.from()));
+        target -> new GroupTranslation(selection, target).byCheckpoints(found, query.from()));
   }
 
   public Answer copies(MirrorQuery.ReadCopies query)

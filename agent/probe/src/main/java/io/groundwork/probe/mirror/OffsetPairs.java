@@ -13,6 +13,8 @@ record OffsetPairs(List<OffsetPair> all) {
 
   /** The offsets of one message in both clusters. */
   record OffsetPair(long source, long target) {
+    static final OffsetPair BEFORE_FIRST = new OffsetPair(-1, -1);
+
     /**
      * Returns how many offsets of the source since an earlier pair have no copy; negative if some
      * have two.

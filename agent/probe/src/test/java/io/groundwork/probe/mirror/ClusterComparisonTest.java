@@ -52,6 +52,17 @@ class ClusterComparisonTest {
   }
 
   @Test
+  void aTopicInWhichTheMirrorHasBegunAfterOtherMessagesIsNamed()
+      throws UnansweredException, InterruptedException {
+    source.write("audit", 0, 5).write("clicks", 0, 5);
+    target.write("audit", 100, 101).write("audit", 0, 5).pair("audit", 0, 1).pair("audit", 4, 5);
+    // A crash has made it copy these twice.
+    target.write("clicks", 0, 5).write("clicks", 0, 5).pair("clicks", 0, 0).pair("clicks", 0, 5);
+
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_FOREIGN, "audit"));
+  }
+
+  @Test
   void aCopyThatWasDeletedIsNamed() throws UnansweredException, InterruptedException {
     source.write("orders", 10, 12);
     target.pair("orders", 11, 0);

@@ -24,8 +24,10 @@ class GroupTranslationTest {
             .byComparing(source.client(), progress, false, ""));
   }
 
-  private List<String> withoutSource() throws UnansweredException, InterruptedException {
-    return words(new GroupTranslation(selection, target.client()).byCheckpoints(""));
+  private List<String> withoutSource(String... found)
+      throws UnansweredException, InterruptedException {
+    return words(
+        new GroupTranslation(selection, target.client()).byCheckpoints(List.of(found), ""));
   }
 
   private static List<String> words(MirrorAnswer.Positions positions) {
@@ -81,6 +83,17 @@ class GroupTranslationTest {
     selection = FakeCluster.selection("prod.", "shop");
 
     assertThat(withoutSource()).containsExactly("shop at 0 of prod.orders repeats 10");
+  }
+
+  @Test
+  void withoutTheSourceAGroupUnderAStarWithoutACheckpointReadsEverything()
+      throws UnansweredException, InterruptedException {
+    assertThat(withoutSource("shop")).containsExactly("shop at 0 of prod.orders repeats 10");
+
+    target.commit("shop", "prod.orders", 0).commit("only-here", "prod.orders", 4);
+    assertThat(withoutSource())
+        .as("after the workers have forgotten it")
+        .containsExactly("shop at 0 of prod.orders repeats 10");
   }
 
   @Test

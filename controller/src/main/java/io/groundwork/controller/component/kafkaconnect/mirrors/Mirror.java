@@ -5,7 +5,10 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -14,9 +17,12 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.time.Duration;
@@ -130,6 +136,38 @@ public final class Mirror {
   }
 
   /**
+   * Returns the selected topics with messages of their own, among those that the connector leaves
+   * out.
+   *
+   * @param copied its setting {@code topics}
+   */
+  NameSample ownMessages(String copied, NodeQueries nodeQueries) throws IOException {
+    ConnectAnswer.Offsets positions =
+        MirrorAnswer.require(
+            workers
+                .queried()
+                .ask(
+                    nodeQueries,
+                    at -> new ConnectQuery.Offsets(at, selection().messagesConnector(), MILLIS)),
+            ConnectAnswer.Offsets.class);
+    Brokers brokers = workers.brokers();
+    String programs =
+        ProgramDirectory.of(brokers.brokerOn(brokers.queryHost()).process().facts(), Broker.NAME);
+    return MirrorAnswer.require(
+            nodeQueries.ask(
+                brokers.queryHost(),
+                new MirrorQuery.FindOwnMessages(
+                    ClusterLogin.ofMember(brokers.servers()),
+                    selection(),
+                    copied.replace(',', '|'),
+                    positions,
+                    TarballService.home(programs, "current") + "/libs",
+                    10 * MILLIS)),
+            MirrorAnswer.Topics.class)
+        .names();
+  }
+
+  /**
    * Returns its record; empty before its first install.
    *
    * @throws IOException if the cluster does not answer
@@ -157,8 +195,7 @@ public final class Mirror {
   /** Returns the positions of the groups without asking the source. */
   public List<GroupPosition> checkpoints(NodeQueries nodeQueries) throws IOException {
     return pages(
-        from -> new MirrorQuery.ReadCheckpoints(route, site().libraries(), from, 10 * MILLIS),
-        nodeQueries);
+        from -> new MirrorQuery.ReadCheckpoints(route, site(), from, 10 * MILLIS), nodeQueries);
   }
 
   private List<GroupPosition> pages(

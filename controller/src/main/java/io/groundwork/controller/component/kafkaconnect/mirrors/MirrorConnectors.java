@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** The connectors of a mirror, with the settings that replace MirrorMaker's defaults. */
 public final class MirrorConnectors {
+  static final String TOPICS = "topics";
+
   private static final String PACKAGE = "org.apache.kafka.connect.mirror.";
   private static final String BYTES = "org.apache.kafka.connect.converters.ByteArrayConverter";
   private static final String TARGET = "target.cluster.";
@@ -102,7 +104,7 @@ public final class MirrorConnectors {
     settings.put(TARGET + "alias", "_here");
     settings.put(TARGET + "bootstrap.servers", workers.bootstrapServers());
     encryption(workers).forEach((name, value) -> settings.put(TARGET + name, value));
-    settings.put("topics", selection.topics().regularExpressions());
+    settings.put(TOPICS, selection.topics().regularExpressions());
     settings.put("topics.exclude", MirrorSelection.EXCLUDED_TOPICS);
     settings.put(
         "replication.policy.class",

@@ -3,10 +3,12 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 import io.groundwork.agent.mirror.MirrorConflict;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.mirror.WriteBlock;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
@@ -15,6 +17,9 @@ import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
 public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findings) {
@@ -42,10 +47,51 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
                   && !stored.origin().servers().equals(mirror.route().source().servers())));
     }
     if (target != null) {
-      MirrorConflict.find(mirror.selection(), source, target)
-          .forEach(each -> error(each.seen(), each.why(), each.next()));
+      List<MirrorConflict> conflicts = MirrorConflict.find(mirror.selection(), source, target);
+      conflicts.forEach(each -> error(each.seen(), each.why(), each.next()));
+      if (stored != null && conflicts.isEmpty()) {
+        checkSelectedAgain(stored);
+      }
       checkBlocks();
     }
+  }
+
+  /** The mirror continues in a topic where it left off, whatever was written there meanwhile. */
+  private void checkSelectedAgain(MirrorRecord stored) {
+    // Without a running worker, nothing says what the connector leaves out.
+    if (mirror.workers().running().isEmpty()
+        || !(mirror.workers().connectors(nodeQueries)
+            instanceof ConnectAnswer.Connectors present)) {
+      return;
+    }
+    ConnectorState connector = present.byName().get(mirror.selection().messagesConnector());
+    String copied = connector == null ? null : connector.settings().get(MirrorConnectors.TOPICS);
+    if (copied == null || !selectsAgain(stored, Set.copyOf(List.of(copied.split(",", -1))))) {
+      return;
+    }
+    try {
+      NameSample own = mirror.ownMessages(copied, nodeQueries);
+      if (!own.isEmpty()) {
+        error(
+            "this cluster has messages of its own in " + own,
+            "they came while the mirror left these topics out, and it would mix its copies with them",
+            "Leave them out. To copy everything again, run 'groundwork remove --mirror "
+                + mirror.name()
+                + "' first, and delete the copied topics.");
+      }
+    } catch (IOException e) {
+      error(
+          "the topics that it selects again cannot be examined",
+          String.valueOf(e.getMessage()),
+          "Check the cluster with 'groundwork status', or leave them out.");
+    }
+  }
+
+  private boolean selectsAgain(MirrorRecord stored, Set<String> copied) {
+    return mirror.selection().topics().all().stream()
+        .map(pattern -> new NamePatterns(List.of(pattern)))
+        .anyMatch(
+            each -> stored.topics().overlaps(each) && !copied.contains(each.regularExpressions()));
   }
 
   /** A standby must stay changeable while its source is away. */

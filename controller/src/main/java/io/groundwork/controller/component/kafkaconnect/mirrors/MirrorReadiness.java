@@ -175,8 +175,9 @@ public final class MirrorReadiness {
       case TOPIC_FOREIGN ->
           warn(
               "selected topics with messages of their own here: " + names,
-              "once the source has such a topic, the mirror mixes its copies with them",
-              "Delete them here, or select less.");
+              "the mirror mixes the messages of such a topic in the source with them",
+              "If the source has no such topic yet, delete them here, or select less. Otherwise: "
+                  + startAgain());
       case COPY_DELETED ->
           add(
               Level.ERROR,
@@ -206,7 +207,7 @@ public final class MirrorReadiness {
       case GROUP_MISSING ->
           warn(
               "groups that have not arrived: " + names,
-              "if the source is lost now, they have no usable position here",
+              "if the source is lost now, they read everything again, or skip messages if they are new or rewound",
               "Wait 20 s. A group that is far behind, or was rewound, arrives when it has read on; a planned fail-over does not need that.");
     }
   }

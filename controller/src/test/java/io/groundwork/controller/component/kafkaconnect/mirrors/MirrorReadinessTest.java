@@ -6,6 +6,9 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
@@ -94,6 +97,25 @@ class MirrorReadinessTest {
     assertThat(edits()).containsExactly("WARNING mirror prod: c1 cannot read the source");
     clusters.stored = null;
     assertThat(edits()).containsExactly("ERROR mirror prod: c1 cannot read the source");
+  }
+
+  @Test
+  void aTopicThatIsSelectedAgainMustBeKnownToHaveOnlyCopies() {
+    clusters.answers.put(ConnectQuery.Offsets.class, new ConnectAnswer.Offsets(List.of()));
+    clusters.answers.put(
+        MirrorQuery.FindOwnMessages.class,
+        new MirrorAnswer.Topics(NameSample.of(List.of("orders"))));
+    clusters.workers.runs(MirrorClusters.MESSAGES, Map.of("topics", "clicks,orders"));
+    assertThat(edits()).as("while it is being copied").isEmpty();
+
+    clusters.workers.runs(MirrorClusters.MESSAGES, Map.of("topics", "clicks"));
+    assertThat(edits())
+        .containsExactly("ERROR mirror prod: this cluster has messages of its own in orders");
+    clusters.answers.put(MirrorQuery.FindOwnMessages.class, new Answer.Failure("down", false));
+    assertThat(edits()).singleElement().asString().contains("ERROR", "cannot be examined");
+    clusters.answers.put(
+        MirrorQuery.FindOwnMessages.class, new MirrorAnswer.Topics(NameSample.NONE));
+    assertThat(edits()).isEmpty();
   }
 
   @Test

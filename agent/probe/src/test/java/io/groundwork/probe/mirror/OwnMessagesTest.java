@@ -1,0 +1,53 @@
+package io.groundwork.probe.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnMessagesTest {
+  private final FakeCluster target = new FakeCluster();
+
+  /** The mirror copies orders now, and has stored the position 1009 in audit. */
+  private List<String> found() throws UnansweredException, InterruptedException {
+    var position =
+        new ConnectAnswer.Position(
+            Map.of("topic", "audit", "partition", "0"), Map.of("offset", "1009"));
+    MirrorProgress progress =
+        new MirrorProgress().add(new ConnectAnswer.Offsets(List.of(position)));
+    return new OwnMessages(FakeCluster.selection("prod."), progress, target.client())
+        .find("orders")
+        .names()
+        .first();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 0", "9, 1", "0, 0", "0, 1"})
+  void oneMessageAfterTheCopiesIsFoundAlsoIfTheLastCopyWasNotNoted(int noted, int own)
+      throws UnansweredException, InterruptedException {
+    target.write("prod.audit", 0, 10 + own).pair("audit", 1000 + noted, noted);
+
+    assertThat(found()).hasSize(own);
+  }
+
+  @Test
+  void aTopicThatWasNeverCopiedOrWasCreatedAgainHasOnlyMessagesOfItsOwn()
+      throws UnansweredException, InterruptedException {
+    target.write("prod.new", 0, 1).write("prod.audit", 0, 3).pair("audit", 1009, 9);
+
+    assertThat(found()).containsExactly("prod.audit", "prod.new");
+  }
+
+  @Test
+  void emptyTopicsAndThoseThatAreBeingCopiedPass()
+      throws UnansweredException, InterruptedException {
+    target.write("prod.orders", 0, 10).write("prod.audit", 0, 0).pair("audit", 1009, 9);
+
+    assertThat(found()).isEmpty();
+  }
+}
