@@ -29,6 +29,7 @@ final class ConnectHandlers {
     table.on(MirrorQuery.ReadTarget.class, (q, time) -> new MirrorQueries(time).target(q));
     table.on(
         MirrorQuery.FindOwnMessages.class, (q, time) -> new MirrorQueries(time).ownMessages(q));
+    table.on(MirrorQuery.ReadConnectors.class, (q, time) -> new MirrorQueries(time).connectors(q));
     table.on(MirrorQuery.StoreRecord.class, (q, time) -> new MirrorQueries(time).store(q));
     table.on(MirrorQuery.Compare.class, (q, time) -> new MirrorQueries(time).compare(q));
     table.on(MirrorQuery.ReadBacklog.class, (q, time) -> new MirrorQueries(time).backlog(q));

@@ -53,6 +53,14 @@ public sealed interface MirrorAnswer extends Answer {
   record Target(String clusterId, Map<String, MirrorRecord> mirrors, NameSample foreignTopics)
       implements MirrorAnswer {}
 
+  /**
+   * What the workers have stored about the connectors of a mirror.
+   *
+   * @param topics regular expressions for those that it copies; null if it has no connector
+   * @param groups that it has found in the source, also those without a checkpoint
+   */
+  record Connectors(@Nullable String topics, List<String> groups) implements MirrorAnswer {}
+
   /** Some topics of the receiving cluster. */
   record Topics(NameSample names) implements MirrorAnswer {}
 

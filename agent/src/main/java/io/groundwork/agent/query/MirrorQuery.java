@@ -109,14 +109,27 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
     }
   }
 
-  /** Does the same without the source, from MirrorMaker's checkpoints. */
-  record ReadCheckpoints(MirrorRoute route, Site site, String from, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {
-    @Override
-    public String libraries() {
-      return site.libraries();
-    }
-  }
+  /**
+   * Does the same without the source, from MirrorMaker's checkpoints.
+   *
+   * @param groups see {@link MirrorAnswer.Connectors#groups}
+   */
+  record ReadCheckpoints(
+      MirrorRoute route, String libraries, List<String> groups, String from, int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+
+  /**
+   * Needs no worker. Answered with {@link MirrorAnswer.Connectors}.
+   *
+   * @param topic in which the workers store the settings of connectors
+   */
+  record ReadConnectors(
+      ClusterLogin target,
+      MirrorSelection selection,
+      String topic,
+      String libraries,
+      int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
 
   /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
   record ReadCopies(

@@ -74,6 +74,8 @@ class EncryptedMirrorIT {
     assertThat(sites.run(sites.standby, "verify").expectExit(0).out())
         .contains(
             "0 messages and 0 s behind", "missing here: user shop", "orders (1d instead of 7d)");
+    assertThat(sites.run(sites.standby, "failover", "prod", "--dry-run").expectExit(2).out())
+        .contains("if the source were lost, it continues at its last checkpoint");
   }
 
   /** A consumer keeps the fail-over waiting, and Ctrl-C ends it before the mirror stops. */

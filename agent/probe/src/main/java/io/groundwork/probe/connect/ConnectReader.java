@@ -145,21 +145,4 @@ public final class ConnectReader {
     }
     return new ConnectAnswer.Offsets(positions);
   }
-
-  /**
-   * Returns the groups that MirrorMaker has last found in its source; none once it is stopped. They
-   * are in the settings of its tasks, which outlast the source and a restart of the workers.
-   */
-  public List<String> mirroredGroups(String connector)
-      throws UnansweredException, InterruptedException {
-    Response response =
-        client.send("GET", "/connectors/" + RestClient.element(connector) + "/tasks", null);
-    if (ConnectorChanges.isUnknown(response, connector)) {
-      return List.of();
-    }
-    return client.require(response).elements().stream()
-        .flatMap(task -> Stream.ofNullable(task.get("config").get("task.assigned.groups").text()))
-        .flatMap(groups -> Stream.of(groups.split(",", -1)))
-        .toList();
-  }
 }

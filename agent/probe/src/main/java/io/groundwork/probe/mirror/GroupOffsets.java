@@ -4,7 +4,6 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
-import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -65,21 +63,6 @@ record GroupOffsets(ClusterClient cluster) {
       }
     }
     return all;
-  }
-
-  /** Returns the selected groups that have offsets in the copies, but have read none of them. */
-  List<String> atBeginning(MirrorSelection selection, Map<TopicPartition, Bounds> copies)
-      throws UnansweredException, InterruptedException {
-    var groups = committed(selected(selection), selection::writes);
-    copies.forEach(
-        (copy, here) ->
-            groups
-                .values()
-                .removeIf(
-                    own ->
-                        Stream.ofNullable(own.get(copy))
-                            .anyMatch(each -> each.offset() > here.start())));
-    return List.copyOf(groups.keySet());
   }
 
   /**

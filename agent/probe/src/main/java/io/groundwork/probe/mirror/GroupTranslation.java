@@ -186,12 +186,7 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
         notes.checkpoints(Long.MAX_VALUE);
     Map<TopicPartition, OffsetPairs> pairs = notes.pairs();
     Map<TopicPartition, Bounds> bounds = target.bounds(target.topics(selection::writes).values());
-    // A killed fail-over has left the groups that it had found at the beginning.
-    Stream.of(
-            selection.groups().literals(),
-            found,
-            new GroupOffsets(target).atBeginning(selection, bounds))
-        .flatMap(List::stream)
+    Stream.concat(selection.groups().literals().stream(), found.stream())
         .filter(selection::hasGroup)
         .forEach(group -> checkpoints.putIfAbsent(group, Map.of()));
     Map<String, Set<String>> readers = new HashMap<>();

@@ -13,7 +13,6 @@ import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.connect.ConnectReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -256,13 +255,18 @@ public record MirrorQueries(QueryDeadline deadline) {
 
   public Answer checkpoints(MirrorQuery.ReadCheckpoints query)
       throws UnansweredException, InterruptedException {
-    MirrorSelection selection = query.route().selection();
-    List<String> found =
-        new ConnectReader(query.site().worker(), new QueryDeadline(60_000))
-            .mirroredGroups(selection.groupsConnector());
+    MirrorRoute route = query.route();
     return in(
-        query.route().target(),
-        target -> new GroupTranslation(selection, target).byCheckpoints(found, query.from()));
+        route.target(),
+        at ->
+            new GroupTranslation(route.selection(), at)
+                .byCheckpoints(query.groups(), query.from()));
+  }
+
+  public Answer connectors(MirrorQuery.ReadConnectors query)
+      throws UnansweredException, InterruptedException {
+    return in(
+        query.target(), at -> new StoredConnectors(at, query.selection()).read(query.topic()));
   }
 
   public Answer copies(MirrorQuery.ReadCopies query)

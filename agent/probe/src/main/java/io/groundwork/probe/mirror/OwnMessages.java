@@ -4,10 +4,12 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 
@@ -28,20 +30,27 @@ record OwnMessages(MirrorSelection selection, MirrorProgress progress, ClusterCl
     Map<TopicPartition, OffsetPair> pairs =
         new MirrorMakerTopics(target, selection).lastPairs(Long.MAX_VALUE);
     Set<String> found = new HashSet<>();
-    target
-        .bounds(resumed.values())
-        .forEach(
-            (copy, here) -> {
-              OffsetPair last = pairs.getOrDefault(copy, new OffsetPair(-1, here.start() - 1));
-              long stored =
-                  progress.copied(new TopicPartition(original(copy.topic()), copy.partition()));
-              long following = here.end() - 1 - last.target();
-              if (!here.isEmpty()
-                  && (following < 0 || following > Math.max(0, stored - last.source()))) {
-                found.add(copy.topic());
-              }
-            });
+    for (var each : target.bounds(resumed.values()).entrySet()) {
+      TopicPartition copy = each.getKey();
+      Bounds here = each.getValue();
+      OffsetPair last = pairs.getOrDefault(copy, new OffsetPair(-1, here.start() - 1));
+      if (!here.isEmpty() && !found.contains(copy.topic()) && hasOthers(copy, here, last)) {
+        found.add(copy.topic());
+      }
+    }
     return new MirrorAnswer.Topics(NameSample.of(found));
+  }
+
+  /** Counts messages, because workers that use transactions leave markers between the offsets. */
+  private boolean hasOthers(TopicPartition copy, Bounds here, OffsetPair last)
+      throws UnansweredException {
+    long stored = progress.copied(new TopicPartition(original(copy.topic()), copy.partition()));
+    AtomicLong copies = new AtomicLong(Math.max(0, stored - last.source()));
+    long from = Math.max(here.start(), last.target() + 1);
+    if (here.end() - from > copies.get()) {
+      target.read(copy, from, here.end(), message -> copies.decrementAndGet() >= 0);
+    }
+    return copies.get() < 0 || last.target() >= here.end();
   }
 
   private String original(String copy) {

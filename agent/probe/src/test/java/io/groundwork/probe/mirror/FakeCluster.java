@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One cluster of the mirror prod, in memory. Each topic has one partition. */
 final class FakeCluster {
+  private static final String MARKER = "marker";
   private static final MirrorSelection NAMES = selection("", "*");
 
   private final FakeAdmin topics = new FakeAdmin();
@@ -56,6 +57,24 @@ final class FakeCluster {
       append(topic, i, ByteBuffer.allocate(0), ByteBuffer.allocate(Integer.BYTES).putInt(i));
     }
     return this;
+  }
+
+  FakeCluster put(String topic, String key, String value) {
+    append(topic, 0, bytes(key), bytes(value));
+    return this;
+  }
+
+  /** Appends the marker that ends a transaction: it has an offset, but no poll returns it. */
+  FakeCluster marker(String topic) {
+    return put(topic, MARKER, "");
+  }
+
+  private static ByteBuffer bytes(String text) {
+    return ByteBuffer.allocate(text.length()).put(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static boolean isPolled(ConsumerRecord<byte[], byte[]> message) {
+    return !new String(message.key(), StandardCharsets.UTF_8).equals(MARKER);
   }
 
   /** Deletes the messages before an offset. */
@@ -192,7 +211,10 @@ final class FakeCluster {
       case "poll" -> {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled = new HashMap<>();
         positions.forEach(
-            (each, from) -> polled.put(each, log(each.topic()).stream().skip(from).toList()));
+            (each, from) ->
+                polled.put(
+                    each,
+                    log(each.topic()).stream().skip(from).filter(FakeCluster::isPolled).toList()));
         positions.clear();
         return new ConsumerRecords<>(polled, Map.of());
       }

@@ -89,11 +89,6 @@ class GroupTranslationTest {
   void withoutTheSourceAGroupUnderAStarWithoutACheckpointReadsEverything()
       throws UnansweredException, InterruptedException {
     assertThat(withoutSource("shop")).containsExactly("shop at 0 of prod.orders repeats 10");
-
-    target.commit("shop", "prod.orders", 0).commit("only-here", "prod.orders", 4);
-    assertThat(withoutSource())
-        .as("after the workers have forgotten it")
-        .containsExactly("shop at 0 of prod.orders repeats 10");
   }
 
   @Test

@@ -44,6 +44,14 @@ class OwnMessagesTest {
   }
 
   @Test
+  void theMarkerOfAWorkersTransactionIsNoMessage()
+      throws UnansweredException, InterruptedException {
+    target.write("prod.audit", 0, 10).marker("prod.audit").pair("audit", 1009, 9);
+
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
   void emptyTopicsAndThoseThatAreBeingCopiedPass()
       throws UnansweredException, InterruptedException {
     target.write("prod.orders", 0, 10).write("prod.audit", 0, 0).pair("audit", 1009, 9);

@@ -186,7 +186,6 @@ final class FailoverSequence {
     }
     run.apply(phases.silence());
     begin();
-    phases.keepNames(mirror.checkpoints(nodeQueries)).ifPresent(run::apply);
     run.apply(phases.stop());
     List<GroupPosition> positions = mirror.checkpoints(nodeQueries);
     setGroups(positions);

@@ -204,18 +204,6 @@ class FailoverOperationTest {
   }
 
   @Test
-  void aGroupWithoutACheckpointIsSetBeforeTheStopMakesTheWorkersForgetIt() {
-    clusters.answers.put(
-        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
-    clusters.answers.put(
-        MirrorQuery.ReadCheckpoints.class, MirrorClusters.positions(9, Basis.BEGINNING));
-
-    assertThat(failOver(Kind.GONE)).as(output).isZero();
-
-    assertThat(clusters.changes).startsWith("StoreRecord", "SetPositions", "Put");
-  }
-
-  @Test
   void aSourceTopicThatWasCreatedAgainForbidsAPlannedFailover() {
     MirrorAnswer.Backlog none = new MirrorAnswer.Backlog(0, 0, NameSample.NONE);
     clusters.answers.put(

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The phases of a fail-over in the receiving cluster. Each can be repeated. */
@@ -154,46 +153,15 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
     return steps("Stop", ConnectorRetirement.of(mirror.workers(), mirror.selection()));
   }
 
-  /**
-   * Sets the groups that read from the beginning. It precedes the stop, with which the workers
-   * forget the groups that have no checkpoint.
-   */
-  public Optional<Phase> keepNames(List<GroupPosition> positions) {
-    var pages =
-        pages(
-            positions.stream()
-                .filter(each -> each.basis() == GroupPosition.Basis.BEGINNING)
-                .toList());
-    return pages.isEmpty() ? Optional.empty() : Optional.of(set(pages));
-  }
-
-  private static List<List<GroupPosition>> pages(List<GroupPosition> positions) {
+  /** Sets the groups, reads their positions back, and records the end of the fail-over. */
+  public List<Phase> setGroups(List<GroupPosition> positions, Failover begun) {
+    ClusterLogin target = mirror.route().target();
     List<List<GroupPosition>> pages = new ArrayList<>();
     for (int from = 0; from < positions.size(); from += POSITIONS_AT_ONCE) {
       pages.add(
           List.copyOf(
               positions.subList(from, Math.min(positions.size(), from + POSITIONS_AT_ONCE))));
     }
-    return pages;
-  }
-
-  private Phase set(List<List<GroupPosition>> pages) {
-    return steps(
-        "Groups",
-        pages.stream()
-            .<Step>map(
-                page ->
-                    new MirrorStep(
-                        "groups set",
-                        mirror.host(),
-                        new MirrorQuery.SetPositions(mirror.route().target(), page, Mirror.MILLIS)))
-            .toList());
-  }
-
-  /** Sets the groups, reads their positions back, and records the end of the fail-over. */
-  public List<Phase> setGroups(List<GroupPosition> positions, Failover begun) {
-    ClusterLogin target = mirror.route().target();
-    List<List<GroupPosition>> pages = pages(positions);
     Question readBack =
         nodeQueries -> {
           for (List<GroupPosition> page : pages) {
@@ -206,7 +174,16 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
           return new Verdict.Pass(Format.count(positions.size(), "offset") + " as set");
         };
     return List.of(
-        set(pages),
+        steps(
+            "Groups",
+            pages.stream()
+                .<Step>map(
+                    page ->
+                        new MirrorStep(
+                            "groups set",
+                            mirror.host(),
+                            new MirrorQuery.SetPositions(target, page, Mirror.MILLIS)))
+                .toList()),
         gate("Read back", new FailoverGate("groups read back", false, readBack)),
         steps(
             "Record",

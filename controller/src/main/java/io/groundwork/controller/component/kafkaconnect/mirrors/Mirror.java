@@ -18,8 +18,8 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.TarballService;
@@ -128,11 +128,9 @@ public final class Mirror {
 
   /** Asks on a broker's host, because the mirror's account may not exist yet. */
   Answer readTarget(NodeQueries nodeQueries) {
-    Brokers brokers = workers.brokers();
     return nodeQueries.ask(
-        brokers.queryHost(),
-        new MirrorQuery.ReadTarget(
-            ClusterLogin.ofMember(brokers.servers()), selection(), TARGET_MILLIS));
+        workers.brokers().queryHost(),
+        new MirrorQuery.ReadTarget(member(), selection(), TARGET_MILLIS));
   }
 
   /**
@@ -150,21 +148,41 @@ public final class Mirror {
                     nodeQueries,
                     at -> new ConnectQuery.Offsets(at, selection().messagesConnector(), MILLIS)),
             ConnectAnswer.Offsets.class);
-    Brokers brokers = workers.brokers();
-    String programs =
-        ProgramDirectory.of(brokers.brokerOn(brokers.queryHost()).process().facts(), Broker.NAME);
     return MirrorAnswer.require(
             nodeQueries.ask(
-                brokers.queryHost(),
+                workers.brokers().queryHost(),
                 new MirrorQuery.FindOwnMessages(
-                    ClusterLogin.ofMember(brokers.servers()),
+                    member(),
                     selection(),
                     copied.replace(',', '|'),
                     positions,
-                    TarballService.home(programs, "current") + "/libs",
+                    brokersLibraries(),
                     10 * MILLIS)),
             MirrorAnswer.Topics.class)
         .names();
+  }
+
+  /**
+   * Asks on a broker's host, because the mirror's account may not read the settings of connectors.
+   */
+  MirrorAnswer.Connectors storedConnectors(NodeQueries nodeQueries) throws IOException {
+    return MirrorAnswer.require(
+        nodeQueries.ask(
+            workers.brokers().queryHost(),
+            new MirrorQuery.ReadConnectors(
+                member(), selection(), WorkerTopic.CONFIGS.topic(), brokersLibraries(), MILLIS)),
+        MirrorAnswer.Connectors.class);
+  }
+
+  private ClusterLogin member() {
+    return ClusterLogin.ofMember(workers.brokers().servers());
+  }
+
+  private String brokersLibraries() {
+    Broker broker = workers.brokers().brokerOn(workers.brokers().queryHost());
+    return TarballService.home(
+            ProgramDirectory.of(broker.process().facts(), Broker.NAME), "current")
+        + "/libs";
   }
 
   /**
@@ -194,8 +212,11 @@ public final class Mirror {
 
   /** Returns the positions of the groups without asking the source. */
   public List<GroupPosition> checkpoints(NodeQueries nodeQueries) throws IOException {
+    List<String> groups = storedConnectors(nodeQueries).groups();
     return pages(
-        from -> new MirrorQuery.ReadCheckpoints(route, site(), from, 10 * MILLIS), nodeQueries);
+        from ->
+            new MirrorQuery.ReadCheckpoints(route, site().libraries(), groups, from, 10 * MILLIS),
+        nodeQueries);
   }
 
   private List<GroupPosition> pages(

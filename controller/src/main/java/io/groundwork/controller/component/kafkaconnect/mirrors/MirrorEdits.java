@@ -20,6 +20,7 @@ import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
 public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findings) {
@@ -58,14 +59,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
 
   /** The mirror continues in a topic where it left off, whatever was written there meanwhile. */
   private void checkSelectedAgain(MirrorRecord stored) {
-    // Without a running worker, nothing says what the connector leaves out.
-    if (mirror.workers().running().isEmpty()
-        || !(mirror.workers().connectors(nodeQueries)
-            instanceof ConnectAnswer.Connectors present)) {
-      return;
-    }
-    ConnectorState connector = present.byName().get(mirror.selection().messagesConnector());
-    String copied = connector == null ? null : connector.settings().get(MirrorConnectors.TOPICS);
+    String copied = copiedTopics();
     if (copied == null || !selectsAgain(stored, Set.copyOf(List.of(copied.split(",", -1))))) {
       return;
     }
@@ -83,7 +77,30 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
       error(
           "the topics that it selects again cannot be examined",
           String.valueOf(e.getMessage()),
-          "Check the cluster with 'groundwork status', or leave them out.");
+          "Leave them out until 'groundwork status' shows that the workers run.");
+    }
+  }
+
+  /** Returns the connector's setting; null if there is none. A worker has it at hand. */
+  private @Nullable String copiedTopics() {
+    if (!mirror.workers().running().isEmpty()
+        && mirror.workers().connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
+      ConnectorState connector = present.byName().get(mirror.selection().messagesConnector());
+      return connector == null ? null : connector.settings().get(MirrorConnectors.TOPICS);
+    }
+    try {
+      return mirror.storedConnectors(nodeQueries).topics();
+    } catch (IOException e) {
+      findings.add(
+          new Finding(
+              null,
+              CHECK,
+              Level.WARNING,
+              "mirror " + mirror.name() + ": it is unknown whether it selects a topic again",
+              String.valueOf(e.getMessage()),
+              "Make sure that nothing was written here to a topic that it had left out.",
+              false));
+      return null;
     }
   }
 

@@ -207,7 +207,7 @@ public final class MirrorReadiness {
       case GROUP_MISSING ->
           warn(
               "groups that have not arrived: " + names,
-              "if the source is lost now, they read everything again, or skip messages if they are new or rewound",
+              "if the source is lost now, they read everything again, or skip messages if they were just created or rewound",
               "Wait 20 s. A group that is far behind, or was rewound, arrives when it has read on; a planned fail-over does not need that.");
     }
   }

@@ -168,6 +168,8 @@ public final class MirrorClusters implements NodeQueries {
       return new MirrorAnswer.Clients(NameSample.NONE, NameSample.NONE, NameSample.NONE, "same");
     } else if (query instanceof MirrorQuery.Translate) {
       return positions(0, Basis.COMPARED);
+    } else if (query instanceof MirrorQuery.ReadConnectors) {
+      return new MirrorAnswer.Connectors("orders", List.of());
     } else if (query instanceof MirrorQuery.ReadCheckpoints) {
       return positions(1234, Basis.CHECKPOINT);
     } else if (query instanceof MirrorQuery.ReadCopies) {

@@ -119,6 +119,20 @@ class MirrorReadinessTest {
   }
 
   @Test
+  void whileNoWorkerAnswersOnlyAnEditThatSelectsATopicAgainIsRefused() {
+    Answer down = new Answer.Failure("down", false);
+    clusters.answers.put(ConnectQuery.Connectors.class, down);
+    clusters.answers.put(ConnectQuery.Offsets.class, down);
+    assertThat(edits()).isEmpty();
+
+    clusters.answers.put(
+        MirrorQuery.ReadConnectors.class, new MirrorAnswer.Connectors("clicks", List.of()));
+    assertThat(edits()).singleElement().asString().contains("ERROR", "cannot be examined");
+    clusters.answers.put(MirrorQuery.ReadConnectors.class, down);
+    assertThat(edits()).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
   void afterAFailoverNoConnectorIsCreatedAgain() {
     clusters.stored =
         Objects.requireNonNull(clusters.stored)
