@@ -99,7 +99,7 @@ final class ArchiveUploads {
       return new Request.TransferComplete();
     } catch (UncheckedIOException e) {
       return new Request.TransferFailed(
-          "the archive cannot be read on your machine:  " + e.getMessage());
+          "the archive cannot be read on your machine: " + e.getMessage());
     }
   }
 

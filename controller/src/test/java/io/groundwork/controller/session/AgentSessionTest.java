@@ -90,7 +90,7 @@ class AgentSessionTest {
   @Test
   void anArchiveThatTheControllerCannotReadIsAnErrorWithItsCause() throws IOException {
     assertThat(fetched(open(in -> in), "other"))
-        .isEqualTo("failed: the archive cannot be read on your machine:  no tarball other");
+        .isEqualTo("failed: the archive cannot be read on your machine: no tarball other");
   }
 
   @Test

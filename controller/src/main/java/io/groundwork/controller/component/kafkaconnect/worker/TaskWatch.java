@@ -94,7 +94,7 @@ final class TaskWatch {
     }
     return now - steadyFrom < 0
         ? new Verdict.NotYet("the tasks have only just started")
-        : new Verdict.Pass(proof(working.keySet(), idleBefore));
+        : new Verdict.Pass(proof(working, idleBefore));
   }
 
   private Map<String, Instance> instances(ConnectAnswer.Connectors connectors) {
@@ -139,8 +139,15 @@ final class TaskWatch {
     return new Verdict.NotYet("not running yet: " + Format.shortList(List.copyOf(idle.keySet())));
   }
 
-  private static String proof(Set<String> working, Set<String> idleBefore) {
-    int tasks = (int) working.stream().filter(name -> name.startsWith("task ")).count();
+  private static String proof(Map<String, Instance> working, Set<String> idleBefore) {
+    int tasks =
+        (int)
+            working.entrySet().stream()
+                .filter(
+                    each ->
+                        each.getKey().startsWith("task ")
+                            && each.getValue().state() == State.RUNNING)
+                .count();
     return Format.count(tasks, "task")
         + " running"
         + (idleBefore.isEmpty()

@@ -69,7 +69,7 @@ class WorkerRollingRestartTest {
     now = now.plusSeconds(3);
 
     assertThat(mayStop("c2"))
-        .isEqualTo(new Verdict.Pass("1 task running; not running before: task 0 of broken"));
+        .isEqualTo(new Verdict.Pass("0 tasks running; not running before: task 0 of broken"));
   }
 
   @Test
