@@ -15,6 +15,7 @@ import io.groundwork.controller.engine.SessionPool;
 import io.groundwork.controller.engine.apply.PhaseScheduler;
 import io.groundwork.controller.engine.apply.StageRunner;
 import java.io.PrintStream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -106,7 +107,9 @@ class ImportRulesTest {
             .that()
             .doNotHaveSimpleName("ChangeReview")
             .should()
-            .callMethod(SessionPool.class, "allowChanges"));
+            .callMethod(SessionPool.class, "allowChanges")
+            .orShould()
+            .callMethod(SessionPool.class, "allowChangesDuring", Supplier.class));
   }
 
   @Test

@@ -40,9 +40,9 @@ class KafkaAcceptancesTest {
 
   @Test
   void anEntryIsNotUsedBeforeItsTopicHasTheValue() {
-    assertThat(apply(DAY).drift()).isEqualTo(Drift.NONE);
+    assertThat(apply(DAY)).returns(null, Outcome::error).returns(Drift.NONE, Outcome::drift);
     machine.topics.put("orders", 1, Map.of("retention.ms", "-1"));
-    assertThat(apply(DAY).drift()).isEqualTo(Drift.NONE);
+    assertThat(apply(DAY)).returns(null, Outcome::error).returns(Drift.NONE, Outcome::drift);
 
     machine.topics.put("orders", 1, Map.of("retention.ms", "86400000"));
     assertThat(apply(DAY, BOTH).drift())
@@ -63,7 +63,7 @@ class KafkaAcceptancesTest {
   void aRecordOfFormat1IsReadWithoutAskingTheCluster() throws IOException {
     machine.put(RECORD, Files.readString(SAMPLE));
 
-    assertThat(apply(DAY, BOTH).drift()).isEqualTo(Drift.NONE);
+    assertThat(apply(DAY, BOTH)).returns(null, Outcome::error).returns(Drift.NONE, Outcome::drift);
     assertThat(machine.topics.queries).isEmpty();
   }
 

@@ -7,6 +7,7 @@ import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +52,9 @@ class KafkaMirrorTest {
     install();
     clusters.topicsWithMessages.add("audit-eu");
 
-    assertThat(apply("prod", "a1:9092", "", ORDERS).drift().isEmpty()).isTrue();
+    assertThat(apply("prod", "a1:9092", "", ORDERS))
+        .returns(null, Outcome::error)
+        .returns(Drift.NONE, Outcome::drift);
     assertThat(apply("prod", "a1:9092", "", List.of("orders", "audit-*")).error())
         .contains("this cluster has messages of its own in audit-eu:");
   }
@@ -110,7 +113,9 @@ class KafkaMirrorTest {
     clusters.records.put(
         "prod", stored().with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 1, true)));
 
-    assertThat(apply("prod", "c1:9092", "", List.of("audit")).drift().isEmpty()).isTrue();
+    assertThat(apply("prod", "c1:9092", "", List.of("audit")))
+        .returns(null, Outcome::error)
+        .returns(Drift.NONE, Outcome::drift);
   }
 
   @Test
@@ -126,6 +131,8 @@ class KafkaMirrorTest {
             ConnectorState.Target.RUNNING,
             false);
 
-    assertThat(new Converger(machine.node()).apply(wanted).drift().isEmpty()).isTrue();
+    assertThat(new Converger(machine.node()).apply(wanted))
+        .returns(null, Outcome::error)
+        .returns(Drift.NONE, Outcome::drift);
   }
 }

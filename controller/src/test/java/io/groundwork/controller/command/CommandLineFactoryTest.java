@@ -91,7 +91,7 @@ class CommandLineFactoryTest {
             cluster: c
             secrets: {sudo: [sh, -c, 'touch ran; echo sealed >&2; exit 2']}
             sudo: {password: "${secret:sudo}"}
-            hosts: {a: {address: 10.0.0.1}}
+            hosts: {a: {address: 127.0.0.1, ssh: {port: 1}}}
             """);
     assertThat(run("validate", "-i", file.toString())).isZero();
     assertThat(run("-i", file.toString())).isZero();

@@ -198,6 +198,7 @@ class ReviewPairsTest {
       assertThat(hosts.errors()).anyMatch(error -> error.contains(refusal));
       assertThat(hosts.run.exit()).isEqualTo(3);
       assertThat(hosts.changes()).isEmpty();
+      assertThat(hosts.applied).isEmpty();
       assertThat(hosts.questions).isEmpty();
     }
   }
@@ -208,6 +209,7 @@ class ReviewPairsTest {
     hosts.dryRun = true;
     aCommandIsRefusedBeforeAnyChangeUnlessItIsExempt(command, check);
     assertThat(hosts.changes()).isEmpty();
+    assertThat(hosts.applied).isEmpty();
   }
 
   @ParameterizedTest
@@ -248,6 +250,7 @@ class ReviewPairsTest {
 
     assertThatThrownBy(() -> hosts.run.run(careless)).hasStackTraceContaining("without a review");
     assertThat(hosts.changes()).isEmpty();
+    assertThat(hosts.applied).isEmpty();
   }
 
   @ParameterizedTest

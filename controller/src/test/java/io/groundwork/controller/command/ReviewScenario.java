@@ -10,6 +10,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import picocli.CommandLine;
 
@@ -70,6 +72,7 @@ final class ReviewScenario {
   final List<Finding> withoutData = new ArrayList<>();
   final List<Finding> risks = new ArrayList<>();
   final List<String> questions = new ArrayList<>();
+  final List<Resource> applied = new CopyOnWriteArrayList<>();
   final FakeComponent keeper;
   boolean dryRun;
   boolean deletesData;
@@ -88,6 +91,7 @@ final class ReviewScenario {
               query instanceof NodeQuery.Connect
                   ? new Answer.Failure("No route to host", false)
                   : own.apply(query);
+      machine.node.onApplied = machine.node.onApplied.andThen(applied::add);
       machines.put(host, machine);
     }
     machines.get("c").stop(KEEPER.unit());

@@ -255,7 +255,7 @@ class ConnectQueriesTest {
               + "','worker_id':'c1:8083','trace':'a.Refusal: no'}]}}}");
     }
     return ask(
-        new ConnectQuery.Await(port, "shop", Target.RUNNING, true, 1, failureMillis, MILLIS));
+        new ConnectQuery.Await(port, "shop", Target.RUNNING, true, 150, failureMillis, MILLIS));
   }
 
   @Test

@@ -112,6 +112,8 @@ class ConsoleOperationTest {
         CompletableFuture.runAsync(
             () -> scenario.run(context -> console(context).serve(0, listening::complete)),
             task -> new Thread(task).start());
+    CompletableFuture.anyOf(listening, serving).join();
+    assertThat(listening).isDone();
     address = listening.join();
   }
 

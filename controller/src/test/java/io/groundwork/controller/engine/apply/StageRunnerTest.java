@@ -92,7 +92,8 @@ class StageRunnerTest {
     HostStates hostStates = scenario.run(new InstallCommand());
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(hostStates.complete()).isEmpty();
-    assertThat(scenario.journal.of(COMPLETE.id() + " ")).isEmpty();
+    assertThat(scenario.journal.lines())
+        .noneMatch(line -> line.endsWith(" apply " + COMPLETE.id()));
     assertThat(scenario.journal.of("apply " + BROKER.id())).isEmpty();
   }
 

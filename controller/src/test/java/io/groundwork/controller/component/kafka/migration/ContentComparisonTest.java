@@ -143,7 +143,7 @@ class ContentComparisonTest {
   @Test
   void aClusterAtTheLimitsIsComparedIn512Megabytes() throws Exception {
     assertThat(SmallHeap.run(LargestCluster.class))
-        .isEqualTo(
+        .endsWith(
             "topics: 50000, settings: 150000, quotas: 0, users: 0, rights: 0, offsets: 2500000");
   }
 

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
@@ -281,7 +282,7 @@ class ListenerCertificatesTest {
       Answer answer =
           agent.answer(
               new NodeQuery.TlsClient("127.0.0.1", server.getLocalPort(), name, trusted, 20_000));
-      assertThat(served.get()).isEqualTo("refused");
+      assertThat(served.get(60, TimeUnit.SECONDS)).isEqualTo("refused");
       return answer;
     }
   }
