@@ -57,6 +57,11 @@ public record KafkaAcceptances(String unit, String brokers, Route route, List<Ac
   }
 
   @Override
+  public boolean followsOtherHosts() {
+    return true;
+  }
+
+  @Override
   public Drift observe(NodeView node) throws IOException {
     return new Drift(
         newlyUsed(node).stream()

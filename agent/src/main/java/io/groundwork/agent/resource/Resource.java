@@ -157,6 +157,11 @@ public sealed interface Resource
     return List.of();
   }
 
+  /** Returns whether a change on another host, earlier in the same run, can make it drift. */
+  default boolean followsOtherHosts() {
+    return false;
+  }
+
   /** Returns whether applying this resource needs the probe on the node. */
   default boolean needsProbe() {
     return false;

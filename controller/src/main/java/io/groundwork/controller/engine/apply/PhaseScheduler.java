@@ -58,7 +58,7 @@ public final class PhaseScheduler {
       Map<Integer, RollingRestart> own = new HashMap<>(rollingRestarts);
       own.values().removeIf(rollingRestart -> !rollingRestart.has(host));
       CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
-      if (plan.hasDrift(host)) {
+      if (plan.hasWork(host)) {
         List<HostPhase> steps = plan.phaseList().hostPhases(host);
         idle(host, steps, phases, gateSchedule);
         prepareProbe(plan, host);

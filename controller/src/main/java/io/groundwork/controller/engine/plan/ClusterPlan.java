@@ -76,6 +76,13 @@ public record ClusterPlan(
     return items(host).stream().anyMatch(Item::hasDrift);
   }
 
+  /** Checks whether the host has drifted, or may drift while other hosts are changed. */
+  public boolean hasWork(String host) {
+    return hasDrift(host)
+        || (items(host).stream().anyMatch(item -> item.resource().followsOtherHosts())
+            && hasDrift());
+  }
+
   /** Returns the items that have drifted, of all hosts. */
   public Stream<Item> drifted() {
     return itemsByHost.values().stream().flatMap(List::stream).filter(Item::hasDrift);
@@ -117,7 +124,7 @@ public record ClusterPlan(
   public void report(RunContext context, boolean drifted) {
     itemsByHost.forEach(
         (host, items) -> {
-          if (drifted || !hasDrift(host)) {
+          if (drifted || !hasWork(host)) {
             items.forEach(item -> context.report(item.event()));
           }
         });
@@ -140,10 +147,10 @@ public record ClusterPlan(
     }
   }
 
-  /** Marks all hosts without drift as complete. */
+  /** Marks all hosts without work as complete. */
   public void markUnchanged(RunContext context) {
     planContext.facts().keySet().stream()
-        .filter(host -> !hasDrift(host))
+        .filter(host -> !hasWork(host))
         .forEach(context.hostOutcomes()::markComplete);
   }
 }
