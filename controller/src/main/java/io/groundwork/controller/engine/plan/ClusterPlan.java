@@ -147,10 +147,10 @@ public record ClusterPlan(
     }
   }
 
-  /** Marks all hosts without work as complete. */
+  /** Marks all hosts without drift as complete. */
   public void markUnchanged(RunContext context) {
     planContext.facts().keySet().stream()
-        .filter(host -> !hasWork(host))
+        .filter(host -> !hasDrift(host))
         .forEach(context.hostOutcomes()::markComplete);
   }
 }
