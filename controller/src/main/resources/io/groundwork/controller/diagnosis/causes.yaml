@@ -480,6 +480,11 @@
   means: the unit did not start within its time limit
   next: Check in its last log lines what it waits for. Usual causes are a slow disk and a DNS server that does not respond.
 
+- name: unit-stop-timeout
+  pattern: "stop-sigterm'? timed out\\. Killing"
+  means: the process did not end within the time limit of its unit, so systemd killed it
+  next: Check in its last log lines what it waited for. A broker needs the controllers or ZooKeeper to stop, and recovers its logs at the next start.
+
 - name: unit-start-limit
   pattern: '[Ss]tart request repeated too quickly'
   means: systemd no longer restarts the unit, because it failed several times in a row

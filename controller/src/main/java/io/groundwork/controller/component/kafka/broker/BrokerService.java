@@ -44,6 +44,13 @@ public record BrokerService(
     PlanContext planContext, Brokers brokers, @Nullable StorageFormat storageFormat) {
   private static final String NAME = Broker.NAME;
   private static final String PROPERTIES = Broker.PROPERTIES;
+  private static final int STOP_SECONDS = 300;
+
+  /**
+   * If the other voters stop first, Kafka waits five minutes for their consent. Only then does it
+   * close its logs.
+   */
+  private static final int COMBINED_STOP_SECONDS = 540;
 
   public static BrokerService of(PlanContext planContext, Brokers brokers) {
     return new BrokerService(
@@ -154,7 +161,7 @@ public record BrokerService(
                 JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
         .preparation(process.preparation(planContext, broker.host(), broker.listeners()))
         .reading(broker.keptFiles())
-        .stopSeconds(300)
+        .stopSeconds(settings.combined() ? COMBINED_STOP_SECONDS : STOP_SECONDS)
         .build(List.of(jdk.archive().digest(), archive.digest()));
   }
 

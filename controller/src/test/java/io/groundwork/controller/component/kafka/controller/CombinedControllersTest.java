@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaStorage;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -124,6 +125,17 @@ class CombinedControllersTest {
                 .rollingRestartPolicy(BROKER)
                 .lastToStop(List.of("node1", "node3", "node4", "node2")))
         .containsExactlyInAnyOrderElementsOf(HOSTS);
+  }
+
+  @Test
+  void aVoterThatHasLostItsQuorumIsNotKilledWhileKafkaWaitsForIt() {
+    addBroker();
+    cluster.set("/hosts/node4/kafka/combined", "false");
+
+    assertThat(cluster.resource(Unit.class, BROKER, "node2").content().lines())
+        .contains("TimeoutStopSec=540");
+    assertThat(cluster.resource(Unit.class, BROKER, "node4").content().lines())
+        .contains("TimeoutStopSec=300");
   }
 
   @Test
