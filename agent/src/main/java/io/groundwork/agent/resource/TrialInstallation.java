@@ -110,7 +110,7 @@ public final class TrialInstallation {
 
   /** Adds the options with which a package manager uses the temporary directory. */
   private static List<String> withDirectory(List<String> argv, Path work) {
-    int program = argv.get(0).equals("env") ? 2 : 0;
+    int program = (int) argv.stream().takeWhile(word -> word.matches("env|\\w+=.*")).count();
     List<String> all = new ArrayList<>(argv);
     all.addAll(
         program + 1,

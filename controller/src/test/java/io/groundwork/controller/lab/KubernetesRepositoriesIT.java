@@ -2,6 +2,7 @@ package io.groundwork.controller.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.component.kubeadm.machine.OfficialRepositories;
 import io.groundwork.controller.fixture.HostsYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,9 +78,11 @@ class KubernetesRepositoriesIT {
   }
 
   private void layOutMirrors() {
-    String kubernetes = "k=/srv/pkgs.k8s.io/core:/stable:/v1.29; mkdir -p $k/deb; ";
-    lab.asRoot(
-        "node2", kubernetes + "cp -rs /srv/repo/* $k/deb; cp /srv/repo/lab.asc $k/deb/Release.key");
+    String key = OfficialRepositories.KUBERNETES_KEY.replace("https://", "/srv/");
+    String kubernetes =
+        "k=/srv/pkgs.k8s.io/core:/stable:/v1.29; key=%s; mkdir -p $k/deb ${key%%/*}; "
+            .formatted(key);
+    lab.asRoot("node2", kubernetes + "cp -rs /srv/repo/* $k/deb; cp /srv/repo/lab.asc $key");
     lab.asRoot(
         "node1",
         kubernetes
@@ -87,7 +90,7 @@ class KubernetesRepositoriesIT {
             d=/srv/download.docker.com/linux/centos; mkdir -p $d/9/$(uname -m)
             ln -s /srv/repo $k/rpm
             ln -s /srv/repo/docker $d/9/$(uname -m)/stable
-            cp /srv/repo/RPM-GPG-KEY-lab $k/deb/Release.key
+            cp /srv/repo/RPM-GPG-KEY-lab $key
             cp /srv/repo/RPM-GPG-KEY-lab $d/gpg\
             """);
   }
