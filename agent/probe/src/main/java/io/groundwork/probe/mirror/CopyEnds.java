@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyEnds {
   private final MirrorMakerTopics notes;
-  private @Nullable Map<TopicPartition, OffsetPair> lastCopies;
+  private @Nullable Map<TopicPartition, OffsetPair> lastPairs;
 
   CopyEnds(MirrorMakerTopics notes) {
     this.notes = notes;
@@ -24,11 +24,11 @@ final class CopyEnds {
 
   /** Returns the place after the last noted copy; the first offset if none is noted. */
   Place of(TopicPartition copy, Bounds here) throws UnansweredException, InterruptedException {
-    if (lastCopies == null) {
-      lastCopies = notes.lastPairs(Long.MAX_VALUE);
+    if (lastPairs == null) {
+      lastPairs = notes.lastPairs(Long.MAX_VALUE);
     }
     long offset =
-        Math.max(here.start(), lastCopies.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target() + 1);
+        Math.max(here.start(), lastPairs.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target() + 1);
     return new Place(offset, Math.max(0, here.end() - offset), Basis.COMPARED);
   }
 }

@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Finds the topics of the target that were written to while the mirror left them out. MirrorMaker
- * does not always note its last copies, so as many messages may follow a partition's last pair as
- * its stored position lies after that.
+ * does not note a pair of offsets for each copy. If its position in the source is n messages past a
+ * partition's last pair, then up to n messages after that pair may be copies.
  */
 record OwnMessages(MirrorSelection selection, MirrorProgress progress, ClusterClient target) {
   /**
