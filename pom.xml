@@ -366,8 +366,8 @@
         <configuration>
           <skipTests>${surefire.skip}</skipTests>
           <forkCount>2</forkCount>
-          <!-- The tests end before the optimizing compiler would pay. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <!-- The tests end before the optimizing compiler would pay. The property is that of ProxyLogin.allowForHttps. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
           <systemPropertyVariables>
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>

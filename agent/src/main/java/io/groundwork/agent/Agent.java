@@ -1,5 +1,6 @@
 package io.groundwork.agent;
 
+import io.groundwork.agent.download.ProxyLogin;
 import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.server.Server;
 import io.groundwork.agent.wire.FrameReader;
@@ -30,6 +31,7 @@ public final class Agent {
     // Standard output carries frames only. Anything else that the JVM prints goes to the log.
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     System.setOut(System.err);
+    ProxyLogin.allowForHttps();
     int exit = 0;
     try {
       if (arguments[0].equals("--train")) {

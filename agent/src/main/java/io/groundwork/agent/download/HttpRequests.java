@@ -3,9 +3,7 @@ package io.groundwork.agent.download;
 import io.groundwork.agent.secret.SecretWords;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
@@ -14,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
@@ -36,12 +33,6 @@ public final class HttpRequests {
   private static final Set<Integer> REDIRECTS = Set.of(300, 301, 302, 303, 307, 308);
   private static final Pattern TUNNEL_REFUSED =
       Pattern.compile("Proxy returns \"HTTP/\\S+ ((4\\d\\d)[^\"]*)");
-
-  static {
-    // By default Java does not send a password to a proxy for https, although the user asked for
-    // it.
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-  }
 
   private final Proxies proxies;
   private final SystemAuthorities authorities;
@@ -214,24 +205,6 @@ public final class HttpRequests {
     int status = status(http);
     try (InputStream in = http.getInputStream()) {
       return status == 200 ? new String(in.readNBytes(longest), StandardCharsets.ISO_8859_1) : "";
-    }
-  }
-
-  /**
-   * Gives the password only to the proxy, and only once: Java would repeat a wrong one twenty
-   * times, which locks accounts.
-   */
-  private static final class ProxyLogin extends Authenticator {
-    private final PasswordAuthentication login;
-    private final AtomicBoolean given = new AtomicBoolean();
-
-    ProxyLogin(BasicLogin login) {
-      this.login = new PasswordAuthentication(login.user(), login.password().toCharArray());
-    }
-
-    @Override
-    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-      return getRequestorType() == RequestorType.PROXY && !given.getAndSet(true) ? login : null;
     }
   }
 }

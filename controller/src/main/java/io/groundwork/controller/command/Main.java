@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.agent.download.ProxyLogin;
 import io.groundwork.controller.command.execution.BuildVersion;
 import io.groundwork.controller.report.Terminal;
 
@@ -14,6 +15,7 @@ public final class Main {
       Terminal.say(BuildVersion.text());
       return;
     }
+    ProxyLogin.allowForHttps();
     System.exit(CommandLineFactory.run(started, args));
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** An HTTP proxy that requires a login, and leads every CONNECT to one port of this machine. */
-final class LoopbackProxy implements AutoCloseable {
+public final class LoopbackProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> logins = new CopyOnWriteArrayList<>();
@@ -21,23 +21,23 @@ final class LoopbackProxy implements AutoCloseable {
   private final String login;
   private final int target;
 
-  LoopbackProxy(String login, int target) throws IOException {
+  public LoopbackProxy(String login, int target) throws IOException {
     this.login = login;
     this.target = target;
     var unused = threads.submit(this::accept);
   }
 
-  int port() {
+  public int port() {
     return server.getLocalPort();
   }
 
   /** Returns the login and the destination of each request that had a login. */
-  List<String> logins() {
+  public List<String> logins() {
     return logins;
   }
 
   /** Returns the head of each request. */
-  List<String> heads() {
+  public List<String> heads() {
     return heads;
   }
 

@@ -17,6 +17,7 @@ import io.groundwork.agent.download.SystemAuthorities;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DownloadQuery;
 import io.groundwork.agent.query.handler.DownloadQueries;
+import io.groundwork.controller.command.Main;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -184,6 +185,42 @@ class ProxiedDownloadTest {
     assertThat(proxy.heads())
         .as("the proxy sees no login of the mirror")
         .noneMatch(head -> head.contains("\nAuthorization"));
+  }
+
+  @Test
+  void theCommandGivesTheProxyItsLogin() throws Exception {
+    Files.writeString(
+        cache.resolve("hosts.yaml"),
+        """
+        cluster: proxied
+        ssh: {password: unused, known_hosts: known, port: 1}
+        components:
+          jdk: {archive: "https://mirror.invalid/jdk.tar.gz", sha512: "%s"}
+        hosts:
+          a: {address: 127.0.0.1, roles: [jdk]}
+        """
+            .formatted(SampleTarball.sha512(BYTES)));
+    ProcessBuilder plan =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dgroundwork.home=" + Path.of("..").toAbsolutePath(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "plan")
+            .directory(cache.toFile())
+            .redirectErrorStream(true);
+    plan.environment().clear();
+    plan.environment().put("https_proxy", proxy("ops:p%40ss@"));
+    plan.environment().put("SSL_CERT_FILE", bundle.toString());
+    plan.environment().put("XDG_CACHE_HOME", cache.toString());
+    plan.environment().put("XDG_STATE_HOME", cache.toString());
+    Process process = plan.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    process.waitFor();
+
+    assertThat(proxy.logins()).as(output).containsOnly("ops:p@ss mirror.invalid:443");
   }
 
   /** Returns a file with one of Java's authorities. */

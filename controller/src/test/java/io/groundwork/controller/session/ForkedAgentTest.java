@@ -3,10 +3,15 @@ package io.groundwork.controller.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.download.HttpProxy;
+import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
+import io.groundwork.controller.archive.LoopbackProxy;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +95,26 @@ class ForkedAgentTest {
     Resource set = new Sysctl.Reverted("kernel.ostype", "Linux");
     assertThat(open().findLeftovers(List.of(unset, set)))
         .containsExactly("sysctl kernel.ostype = Linux (no record of the former value)");
+  }
+
+  @Test
+  void aProxyGetsItsLoginAlthoughAnotherRequestCameFirst() throws IOException {
+    try (LoopbackProxy proxy = new LoopbackProxy("accepts:no other", 0)) {
+      Session session = open();
+      String address = "127.0.0.1:" + proxy.port();
+      session.ask(
+          new LoginQuery.Document(
+              "http://" + address + "/keys", new LoginQuery.ProviderTrust(null, null), 60_000));
+      assertThat(proxy.heads()).singleElement().asString().startsWith("GET /keys");
+
+      session.ask(
+          new DownloadQuery.FirstByte(
+              new ArchiveUrl("https://mirror.invalid/a", null),
+              HttpProxy.parse("baseline.proxy", "http://ops:secret@" + address),
+              null));
+
+      assertThat(proxy.logins()).containsExactly("ops:secret mirror.invalid:443");
+    }
   }
 
   private static Resource file(Path path, String content) throws IOException {
