@@ -6,6 +6,7 @@ import io.groundwork.probe.client.KafkaAdmins;
 import io.groundwork.probe.connect.ConnectReader;
 import io.groundwork.probe.connect.ConnectorChanges;
 import io.groundwork.probe.connect.ConnectorWatch;
+import io.groundwork.probe.mirror.ConfigTopic;
 import io.groundwork.probe.mirror.MirrorQueries;
 import io.groundwork.probe.mirror.WriteBlocks;
 
@@ -58,6 +59,7 @@ final class ConnectHandlers {
   }
 
   private void addConnect() {
+    table.on(MirrorQuery.ReadConfigTopic.class, ConfigTopic::answer);
     table.on(ConnectQuery.Await.class, ConnectorWatch::await);
     table.on(ConnectQuery.Health.class, (q, time) -> new ConnectReader(q.worker(), time).health());
     table.on(

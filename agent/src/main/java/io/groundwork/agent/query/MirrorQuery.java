@@ -131,6 +131,15 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
       int timeoutMillis)
       implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
 
+  /**
+   * Reads all connectors without a worker. Answered with {@link ConnectAnswer.Connectors}: each has
+   * the state that it was told to have, the type unknown, and no tasks.
+   *
+   * @param topic in which the workers store the settings of connectors
+   */
+  record ReadConfigTopic(ClusterLogin cluster, String topic, String libraries, int timeoutMillis)
+      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+
   /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
   record ReadCopies(
       ClusterLogin target,
