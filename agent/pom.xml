@@ -17,16 +17,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Strings are joined by plain code: the usual way links every join anew in each start, which costs more than all of them. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- The agent as one jar, target/groundwork-agent.jar, which the controller sends with its runtime. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>

@@ -101,16 +101,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Strings are joined by plain code: the usual way links every join anew in each start, which costs more than all of them. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- The probe as one jar, target/groundwork-probe.jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
