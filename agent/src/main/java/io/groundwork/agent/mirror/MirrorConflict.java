@@ -34,7 +34,7 @@ public record MirrorConflict(String seen, String why, String next) {
           new MirrorConflict(
               "this cluster has messages of its own in " + target.foreignTopics(),
               "the mirror would mix its copies with them",
-              "Delete these topics here with 'groundwork remove --topic', select others, or set names: prefixed."));
+              "Delete these topics here with 'groundwork remove --topic', name them in exclude, or set names: prefixed."));
     }
     return found;
   }

@@ -2,9 +2,12 @@ package io.groundwork.agent.mirror;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Names of topics or groups. A star at the end of one stands for any further characters. */
 public record NamePatterns(List<String> all) {
+  public static final NamePatterns NONE = new NamePatterns(List.of());
+
   private static final String STAR = "*";
 
   public NamePatterns {
@@ -50,5 +53,20 @@ public record NamePatterns(List<String> all) {
             pattern ->
                 stem(pattern).replaceAll("[^\\w-]", "\\\\$0") + (isPrefix(pattern) ? ".*" : ""))
         .collect(Collectors.joining(","));
+  }
+
+  /** Reads what {@link #regularExpressions} has written. */
+  public static NamePatterns ofRegularExpressions(String text) {
+    return new NamePatterns(
+        Stream.of(text.split(",", -1))
+            .filter(each -> !each.isEmpty())
+            .map(each -> each.replaceFirst("\\.\\*$", STAR).replaceAll("\\\\(.)", "$1"))
+            .toList());
+  }
+
+  /** Returns these patterns, followed by those of the others that select more. */
+  public NamePatterns plus(NamePatterns others) {
+    return new NamePatterns(
+        Stream.concat(all.stream(), others.all.stream().filter(each -> !matches(each))).toList());
   }
 }

@@ -1,6 +1,7 @@
 package io.groundwork.agent.query;
 
 import io.groundwork.agent.mirror.GroupPosition;
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.mirror.WriteBlock;
@@ -56,10 +57,15 @@ public sealed interface MirrorAnswer extends Answer {
   /**
    * What the workers have stored about the connectors of a mirror.
    *
-   * @param topics regular expressions for those that it copies; null if it has no connector
+   * @param messages the one that copies the messages; null if there is none
+   * @param checkpoints the one that translates the offsets of groups; null if there is none
    * @param groups that it has found in the source, also those without a checkpoint
    */
-  record Connectors(@Nullable String topics, List<String> groups) implements MirrorAnswer {}
+  record Connectors(
+      @Nullable MirrorConnector messages,
+      @Nullable MirrorConnector checkpoints,
+      List<String> groups)
+      implements MirrorAnswer {}
 
   /** Some topics of the receiving cluster. */
   record Topics(NameSample names) implements MirrorAnswer {}

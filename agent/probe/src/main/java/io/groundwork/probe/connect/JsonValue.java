@@ -85,7 +85,7 @@ public record JsonValue(
   }
 
   /** Returns the members that are strings, numbers or booleans. */
-  Map<String, String> texts() {
+  public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
     members.forEach(
         (name, value) -> {

@@ -70,7 +70,7 @@ final class ClusterComparison {
       compareMessages(topic, retention.isCompacted());
     }
     selection.topics().literals().stream()
-        .filter(name -> !topics.containsKey(name))
+        .filter(name -> selection.hasTopic(name) && !topics.containsKey(name))
         .forEach(name -> add(Flaw.TOPIC_UNKNOWN, name));
     findForeignTopics(topics.keySet(), copies);
     int groups = compareGroups();

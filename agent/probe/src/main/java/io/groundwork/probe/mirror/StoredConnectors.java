@@ -1,5 +1,6 @@
 package io.groundwork.probe.mirror;
 
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -7,11 +8,12 @@ import io.groundwork.probe.connect.JsonValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the connectors of a mirror from the topic in which the workers store their settings.
@@ -24,39 +26,41 @@ import org.jspecify.annotations.Nullable;
 record StoredConnectors(ClusterClient target, MirrorSelection selection) {
   MirrorAnswer.Connectors read(String topic) throws UnansweredException, InterruptedException {
     String messages = "connector-" + selection.messagesConnector();
+    String checkpoints = "connector-" + selection.groupsConnector();
     String task = "task-" + selection.groupsConnector() + "-0";
     List<ConsumerRecord<byte[], byte[]>> own = new ArrayList<>();
     target.read(
         target.bounds(target.topics(topic::equals).values()),
         each -> {
-          if (each.key() != null && List.of(messages, task).contains(key(each))) {
+          if (each.key() != null && List.of(messages, checkpoints, task).contains(key(each))) {
             own.add(each);
           }
           return true;
         });
-    String topics = null;
+    Map<String, MirrorConnector> connectors = new HashMap<>();
     Set<String> groups = new TreeSet<>();
     for (var each : own) {
-      if (key(each).equals(messages)) {
-        topics = setting(each, "topics");
-      } else {
-        String names = setting(each, "task.assigned.groups");
+      if (each.value() == null) {
+        connectors.remove(key(each));
+      } else if (key(each).equals(task)) {
+        String names = settings(each).get("task.assigned.groups");
         groups.addAll(names == null ? List.of() : List.of(names.split(",", -1)));
+      } else {
+        connectors.put(key(each), MirrorConnector.of(settings(each)));
       }
     }
-    return new MirrorAnswer.Connectors(topics, List.copyOf(groups));
+    return new MirrorAnswer.Connectors(
+        connectors.get(messages), connectors.get(checkpoints), List.copyOf(groups));
   }
 
   private static String key(ConsumerRecord<byte[], byte[]> stored) {
     return new String(stored.key(), StandardCharsets.UTF_8);
   }
 
-  private static @Nullable String setting(ConsumerRecord<byte[], byte[]> stored, String name)
+  private static Map<String, String> settings(ConsumerRecord<byte[], byte[]> stored)
       throws UnansweredException {
     try {
-      return stored.value() == null
-          ? null
-          : JsonValue.parse(stored.value()).get("properties").get(name).text();
+      return JsonValue.parse(stored.value()).get("properties").texts();
     } catch (IOException e) {
       // The parser's message would quote the settings.
       throw new UnansweredException(key(stored) + " in " + stored.topic() + " is not JSON", true);

@@ -3,8 +3,10 @@ package io.groundwork.probe.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StoredConnectorsTest {
@@ -33,11 +35,13 @@ class StoredConnectorsTest {
 
   @Test
   void theTopicsAreThoseOfTheLastSettings() throws UnansweredException, InterruptedException {
-    assertThat(read().topics()).isNull();
+    assertThat(read().messages()).isNull();
     store("connector-mirror-prod-messages", "topics", "orders,clicks");
     store("connector-mirror-prod-messages", "topics", "orders");
+    store("connector-mirror-prod-groups", "groups", "shop-.*");
 
-    assertThat(read().topics()).isEqualTo("orders");
+    assertThat(read().messages()).isEqualTo(MirrorConnector.of(Map.of("topics", "orders")));
+    assertThat(read().checkpoints()).isEqualTo(MirrorConnector.of(Map.of("groups", "shop-.*")));
   }
 
   @Test

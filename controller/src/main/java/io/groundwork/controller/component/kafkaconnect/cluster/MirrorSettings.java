@@ -21,6 +21,10 @@ public record MirrorSettings(
             required = true)
         List<String> topics,
     @Setting(
+            doc = "Topics that are not copied although topics selects them, written like those.",
+            value = "[]")
+        List<String> exclude,
+    @Setting(
             doc = "Consumer groups whose positions are copied, written like the topics.",
             value = "[\"*\"]")
         List<String> groups,

@@ -48,7 +48,9 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
     return new MirrorSelection(
         name,
         new NamePatterns(settings.topics()),
+        new NamePatterns(settings.exclude()),
         new NamePatterns(settings.groups()),
+        NamePatterns.NONE,
         settings.names() == MirrorSettings.TopicNaming.PREFIXED ? name + "." : "");
   }
 

@@ -137,9 +137,9 @@ public final class Mirror {
    * Returns the selected topics with messages of their own, among those that the connector leaves
    * out.
    *
-   * @param copied its setting {@code topics}
+   * @param copied what the connector copies now
    */
-  NameSample ownMessages(String copied, NodeQueries nodeQueries) throws IOException {
+  NameSample ownMessages(MirrorSelection copied, NodeQueries nodeQueries) throws IOException {
     ConnectAnswer.Offsets positions =
         MirrorAnswer.require(
             workers
@@ -154,7 +154,9 @@ public final class Mirror {
                 new MirrorQuery.FindOwnMessages(
                     member(),
                     selection(),
-                    copied.replace(',', '|'),
+                    "(?!(?:%s)$)(?:%s)"
+                        .formatted(copied.excludedTopics(), copied.topics().regularExpressions())
+                        .replace(',', '|'),
                     positions,
                     brokersLibraries(),
                     10 * MILLIS)),

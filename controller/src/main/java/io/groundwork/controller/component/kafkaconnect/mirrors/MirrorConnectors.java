@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 
 /** The connectors of a mirror, with the settings that replace MirrorMaker's defaults. */
 public final class MirrorConnectors {
-  static final String TOPICS = "topics";
-
   private static final String PACKAGE = "org.apache.kafka.connect.mirror.";
   private static final String BYTES = "org.apache.kafka.connect.converters.ByteArrayConverter";
   private static final String TARGET = "target.cluster.";
@@ -104,8 +102,8 @@ public final class MirrorConnectors {
     settings.put(TARGET + "alias", "_here");
     settings.put(TARGET + "bootstrap.servers", workers.bootstrapServers());
     encryption(workers).forEach((name, value) -> settings.put(TARGET + name, value));
-    settings.put(TOPICS, selection.topics().regularExpressions());
-    settings.put("topics.exclude", MirrorSelection.EXCLUDED_TOPICS);
+    settings.put("topics", selection.topics().regularExpressions());
+    settings.put("topics.exclude", selection.excludedTopics());
     settings.put(
         "replication.policy.class",
         PACKAGE + (selection.prefix().isEmpty() ? "Identity" : "Default") + "ReplicationPolicy");
@@ -144,7 +142,7 @@ public final class MirrorConnectors {
     settings.put("tasks.max", "1");
     settings.put("groups", selection.groups().regularExpressions());
     // The default also leaves out the groups of sink connectors.
-    settings.put("groups.exclude", MirrorSelection.EXCLUDED_GROUPS);
+    settings.put("groups.exclude", selection.excludedGroups());
     settings.put("refresh.groups.interval.seconds", "10");
     settings.put("emit.checkpoints.interval.seconds", "5");
     settings.put("sync.group.offsets.enabled", "true");

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.MirrorConflict;
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
@@ -19,7 +20,6 @@ import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
@@ -59,8 +59,13 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
 
   /** The mirror continues in a topic where it left off, whatever was written there meanwhile. */
   private void checkSelectedAgain(MirrorRecord stored) {
-    String copied = copiedTopics();
-    if (copied == null || !selectsAgain(stored, Set.copyOf(List.of(copied.split(",", -1))))) {
+    MirrorConnector connector = messagesConnector();
+    if (connector == null) {
+      return;
+    }
+    MirrorSelection copied = connector.over(mirror.selection());
+    NamePatterns added = new NamePatterns(mirror.selection().topicsBeyond(copied));
+    if (!stored.topics().overlaps(added)) {
       return;
     }
     try {
@@ -81,15 +86,15 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     }
   }
 
-  /** Returns the connector's setting; null if there is none. A worker has it at hand. */
-  private @Nullable String copiedTopics() {
+  /** Returns null if there is none. A worker has it at hand. */
+  private @Nullable MirrorConnector messagesConnector() {
     if (!mirror.workers().running().isEmpty()
         && mirror.workers().connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
       ConnectorState connector = present.byName().get(mirror.selection().messagesConnector());
-      return connector == null ? null : connector.settings().get(MirrorConnectors.TOPICS);
+      return connector == null ? null : MirrorConnector.of(connector.settings());
     }
     try {
-      return mirror.storedConnectors(nodeQueries).topics();
+      return mirror.storedConnectors(nodeQueries).messages();
     } catch (IOException e) {
       findings.add(
           new Finding(
@@ -102,13 +107,6 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
               false));
       return null;
     }
-  }
-
-  private boolean selectsAgain(MirrorRecord stored, Set<String> copied) {
-    return mirror.selection().topics().all().stream()
-        .map(pattern -> new NamePatterns(List.of(pattern)))
-        .anyMatch(
-            each -> stored.topics().overlaps(each) && !copied.contains(each.regularExpressions()));
   }
 
   /** A standby must stay changeable while its source is away. */
@@ -154,7 +152,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     Inventory inventory = mirror.listed().inventory();
     for (WriteBlock block :
         new ClusterBlocks(inventory, mirror.workers().brokers()).kept(nodeQueries)) {
-      if (block.topics().overlaps(mirror.selection().copies())) {
+      if (mirror.selection().writesAny(block.topics())) {
         error(
             "a fail-over has blocked writing to "
                 + NameSample.of(block.topics().all())

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
-import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Validates the mirrors of an inventory, with the inventories and client files that they name. */
 public final class MirrorValidation {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w-]{0,39}");
-  private static final Pattern TOPIC = Pattern.compile("\\*|[\\w.-]{1,200}\\*?");
-  private static final Pattern GROUP = Pattern.compile("\\*|[^\\s,*$]+\\*?");
   private static final Pattern SERVER =
       Pattern.compile("(?:[\\w.-]+|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})");
 
@@ -69,7 +66,7 @@ public final class MirrorValidation {
     if (!isName(mirror.name())) {
       error("is not a valid name", "use at most 40 letters, digits, - and _");
     }
-    checkSelection();
+    new SelectionValidation(mirror, this::report).check();
     MirrorSettings.From from = mirror.settings().from();
     try {
       if ((from.inventory() == null) == (from.brokers() == null)) {
@@ -84,50 +81,6 @@ public final class MirrorValidation {
       }
     } catch (InvalidPathException e) {
       error("names no valid path: " + e.getReason(), "correct the path", "from");
-    }
-  }
-
-  private void checkSelection() {
-    MirrorSelection selection = mirror.selection();
-    if (selection.topics().all().isEmpty()) {
-      error("selects no topic", "list topics, or write [\"*\"] for all", "topics");
-    }
-    for (String topic : selection.topics().all()) {
-      if (!TOPIC.matcher(topic).matches()) {
-        error(
-            "selects '" + topic + "', which is no topic",
-            "write a name, or its beginning and a star: audit-*",
-            "topics");
-      } else if (MirrorSelection.isExcluded(topic)) {
-        error(
-            "selects " + topic + ", which counts as an internal topic",
-            "no mirror copies it; delete it from the list",
-            "topics");
-      } else if (topic.endsWith(".*")) {
-        String stem = topic.substring(0, topic.length() - 2);
-        report(
-            Violation.warning(
-                "mirror " + mirror.name() + " selects only topics that begin with '" + stem + ".'",
-                "this is no regular expression: " + stem + "* selects those without the dot, too"),
-            "topics");
-      }
-    }
-    for (String group : selection.groups().all()) {
-      if (!GROUP.matcher(group).matches() || group.equals(".*")) {
-        error(
-            "selects '" + group + "', which is no group",
-            "write a name, or its beginning and a star: orders-*",
-            "groups");
-      }
-    }
-    for (ListedMirror other : ListedMirror.all(mirror.inventory())) {
-      if (other.name().compareTo(mirror.name()) < 0
-          && other.selection().copies().overlaps(selection.copies())) {
-        error(
-            "writes to the same topics as the mirror " + other.name(),
-            "select other topics, or set names: prefixed in both",
-            "topics");
-      }
     }
   }
 

@@ -33,7 +33,7 @@ final class SourceRights {
   /** Returns what the mirror's user needs and lacks. Kafka would hide these topics and groups. */
   static List<String> lackedByReader(String name, UserSettings user, MirrorSelection selection) {
     List<KafkaRight> needed = new ArrayList<>();
-    for (String topic : selection.topics().all()) {
+    for (String topic : selection.topics().all().stream().filter(selection::hasTopic).toList()) {
       needed.add(new KafkaRight(name, "READ", TOPIC, topic));
       needed.add(new KafkaRight(name, "DESCRIBE_CONFIGS", TOPIC, topic));
     }
@@ -92,6 +92,7 @@ final class SourceRights {
     return switch (right.type()) {
       case TOPIC ->
           common(right.name(), selection.topics())
+              .filter(selection::hasTopic)
               .map(name -> named(right, selection.prefix() + name));
       case GROUP -> common(right.name(), selection.groups()).map(name -> named(right, name));
       case "TRANSACTIONAL_ID" -> Stream.of(right);

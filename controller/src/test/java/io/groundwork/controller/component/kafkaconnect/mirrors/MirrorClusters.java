@@ -2,8 +2,8 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
-import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class MirrorClusters implements NodeQueries {
   public static final String PROD = "/components/kafka-connect/mirrors/prod";
   public static final String MESSAGES = "mirror-prod-messages";
+  public static final String GROUPS = "mirror-prod-groups";
   private static final MirrorAnswer.Backlog NOTHING =
       new MirrorAnswer.Backlog(0, 0, NameSample.NONE);
 
@@ -55,15 +56,7 @@ public final class MirrorClusters implements NodeQueries {
 
   public final Set<String> blocks = ConcurrentHashMap.newKeySet();
   public final List<GroupPosition> committed = new CopyOnWriteArrayList<>();
-  public volatile @Nullable MirrorRecord stored =
-      new MirrorRecord(
-          "prod",
-          0,
-          new MirrorRecord.Origin("source-id", "10.78.0.11:9092"),
-          "",
-          new NamePatterns(List.of("orders")),
-          Map.of(),
-          null);
+  public volatile @Nullable MirrorRecord stored;
 
   private final Path folder;
 
@@ -82,8 +75,28 @@ public final class MirrorClusters implements NodeQueries {
                 + save("old", source)
                 + "'}, topics: [orders], groups: [orders-*]}");
     standby.facts("node1").listener(9092, Broker.UNIT);
-    workers.runs(MESSAGES, Map.of(), ConnectorCluster.RUNNING);
-    workers.runs("mirror-prod-groups", Map.of(), ConnectorCluster.RUNNING);
+    install();
+  }
+
+  /** Gives the connectors and the record what the standby's inventory says now. */
+  public void install() {
+    Mirror mirror = mirror();
+    MirrorConnectors.wanted(standby.inventory(), mirror.workers())
+        .forEach(each -> workers.runs(each.name(), each.settings(), ConnectorCluster.RUNNING));
+    stored =
+        new MirrorRecord(
+            "prod",
+            0,
+            new MirrorRecord.Origin("source-id", mirror.route().source().servers()),
+            mirror.selection().prefix(),
+            mirror.selection().topics(),
+            Map.of(),
+            null);
+  }
+
+  private @Nullable MirrorConnector connector(String name) {
+    ConnectorState present = workers.present.get(name);
+    return present == null ? null : MirrorConnector.of(present.settings());
   }
 
   /** Writes an inventory, and returns its path. */
@@ -107,6 +120,7 @@ public final class MirrorClusters implements NodeQueries {
         PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
     save("old", source.set("/components/security", security));
     standby.set(PROD + "/from/user", "mirror");
+    install();
   }
 
   Mirror mirror() {
@@ -169,7 +183,7 @@ public final class MirrorClusters implements NodeQueries {
     } else if (query instanceof MirrorQuery.Translate) {
       return positions(0, Basis.COMPARED);
     } else if (query instanceof MirrorQuery.ReadConnectors) {
-      return new MirrorAnswer.Connectors("orders", List.of());
+      return new MirrorAnswer.Connectors(connector(MESSAGES), connector(GROUPS), List.of());
     } else if (query instanceof MirrorQuery.ReadCheckpoints) {
       return positions(1234, Basis.CHECKPOINT);
     } else if (query instanceof MirrorQuery.ReadCopies) {

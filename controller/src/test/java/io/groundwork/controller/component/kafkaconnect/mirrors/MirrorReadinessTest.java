@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
@@ -119,6 +120,40 @@ class MirrorReadinessTest {
   }
 
   @Test
+  void aTopicThatIsNoLongerExcludedMustHaveOnlyCopies() {
+    clusters.answers.put(ConnectQuery.Offsets.class, new ConnectAnswer.Offsets(List.of()));
+    clusters.answers.put(
+        MirrorQuery.FindOwnMessages.class,
+        new MirrorAnswer.Topics(NameSample.of(List.of("audit-test"))));
+    clusters.standby.set(MirrorClusters.PROD + "/topics", "[audit-*]");
+    clusters.install();
+    clusters.standby.set(MirrorClusters.PROD + "/exclude", "[audit-test]");
+    assertThat(edits()).as("to exclude it").isEmpty();
+    clusters.install();
+
+    clusters.standby.remove(MirrorClusters.PROD + "/exclude");
+
+    assertThat(edits())
+        .containsExactly("ERROR mirror prod: this cluster has messages of its own in audit-test");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {"[]; ''", "[orders.v1, orders-t*]; ,orders\\.v1,orders-t.*"})
+  void onlyExcludeAddsToWhatEarlierReleasesLeftOut(String exclude, String added) {
+    clusters.standby.set(MirrorClusters.PROD + "/topics", "[orders*]");
+    clusters.standby.set(MirrorClusters.PROD + "/exclude", exclude);
+
+    assertThat(MirrorConnectors.wanted(clusters.standby.inventory(), clusters.mirror().workers()))
+        .hasSize(2)
+        .extracting(each -> each.settings().get("topics.exclude"))
+        .containsOnly(
+            "__.*|[.].*|.*[-.]internal|.*heartbeats|groundwork-connect-(configs|offsets|status)"
+                + added);
+  }
+
+  @Test
   void whileNoWorkerAnswersOnlyAnEditThatSelectsATopicAgainIsRefused() {
     Answer down = new Answer.Failure("down", false);
     clusters.answers.put(ConnectQuery.Connectors.class, down);
@@ -126,7 +161,9 @@ class MirrorReadinessTest {
     assertThat(edits()).isEmpty();
 
     clusters.answers.put(
-        MirrorQuery.ReadConnectors.class, new MirrorAnswer.Connectors("clicks", List.of()));
+        MirrorQuery.ReadConnectors.class,
+        new MirrorAnswer.Connectors(
+            MirrorConnector.of(Map.of("topics", "clicks")), null, List.of()));
     assertThat(edits()).singleElement().asString().contains("ERROR", "cannot be examined");
     clusters.answers.put(MirrorQuery.ReadConnectors.class, down);
     assertThat(edits()).singleElement().asString().startsWith("WARNING");
