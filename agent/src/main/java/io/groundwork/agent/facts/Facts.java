@@ -3,9 +3,11 @@ package io.groundwork.agent.facts;
 import io.groundwork.agent.annotation.Json;
 import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
+import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.takeover.FormerMember;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,9 @@ public record Facts(
 
   /** Among the requested paths, requests the locales of services, as the entries of a file. */
   public static final String SERVICE_LOCALES = "service locales";
+
+  /** Among the requested paths, requests {@link #diskContents}. */
+  public static final String DISK_CONTENTS = "disk contents";
 
   /** Creates the facts of a node without members from another installation. */
   public Facts(
@@ -133,6 +138,12 @@ public record Facts(
         paths,
         clockMillis,
         members);
+  }
+
+  /** Returns what the block devices hold. {@link #DISK_CONTENTS} must have been requested. */
+  public List<DiskContent> diskContents() {
+    return DiskContent.parse(
+        Objects.requireNonNull(files.get(DISK_CONTENTS), DISK_CONTENTS).content());
   }
 
   /** Returns the member whose place a unit takes or has taken; null if there is none. */

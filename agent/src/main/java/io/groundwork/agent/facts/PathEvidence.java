@@ -2,6 +2,7 @@ package io.groundwork.agent.facts;
 
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -51,6 +52,11 @@ final class PathEvidence {
       }
       if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
         facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
+        continue;
+      }
+      if (requestedPath.equals(Facts.DISK_CONTENTS)) {
+        String text = DiskContent.text(view.diskContents());
+        facts.put(requestedPath, new Facts.FileFact("other", 0, 0, "", text, List.of(), false));
         continue;
       }
       if (requestedPath.endsWith(Facts.FileFact.VERSION)) {

@@ -60,7 +60,18 @@ public final class BlockDevices {
     if (doubt.isEmpty()) {
       doubt = signature(path, found);
     }
-    return new BlockDevice(uuid, doubt.isEmpty() ? firstBytes(file) : doubt, mounts);
+    if (doubt.isEmpty()) {
+      return new BlockDevice(uuid, firstBytes(file), mounts);
+    }
+    String name = String.valueOf(file.getFileName());
+    try {
+      List<DiskContent> all = mounts.isEmpty() ? new DiskSurvey(root, commands).all() : List.of();
+      return new BlockDevice(
+          uuid, doubt, mounts, all.stream().filter(each -> each.disks().contains(name)).toList());
+    } catch (IOException e) {
+      // The contents only add to a message, and another disk may be the one that fails.
+      return new BlockDevice(uuid, doubt + "; " + e.getMessage(), mounts);
+    }
   }
 
   private String inUse(Path sys, List<String> mounts, String device) throws IOException {
@@ -143,12 +154,12 @@ public final class BlockDevices {
         .orElse("");
   }
 
-  private static List<String> names(Path directory) {
+  static List<String> names(Path directory) {
     String[] names = directory.toFile().list();
     return names == null ? List.of() : java.util.Arrays.stream(names).sorted().toList();
   }
 
-  private static String text(Path file) throws IOException {
+  static String text(Path file) throws IOException {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1).strip();
     } catch (NoSuchFileException e) {
@@ -162,14 +173,50 @@ public final class BlockDevices {
    * @param uuid UUID of its file system; empty if there is none
    * @param notBlankReason why it may not be blank, for messages; empty if it is blank
    * @param mounts its mount points
+   * @param contents what it holds, also in partitions and volumes; empty if it is mounted itself
    */
-  public record BlockDevice(String uuid, String notBlankReason, List<String> mounts) {
+  public record BlockDevice(
+      String uuid, String notBlankReason, List<String> mounts, List<DiskContent> contents) {
     private static final String UUID = "uuid=";
     private static final String DOUBT = "doubt=";
     private static final String MOUNT = "mount=";
 
     public BlockDevice {
       mounts = List.copyOf(mounts);
+      contents = List.copyOf(contents);
+    }
+
+    /** Creates a device of whose content nothing more is known. */
+    public BlockDevice(String uuid, String notBlankReason, List<String> mounts) {
+      this(uuid, notBlankReason, mounts, List.of());
+    }
+
+    /** Returns why it may not be blank, and what was found on it. */
+    public String describe() {
+      List<String> found = contents.stream().map(DiskContent::describe).toList();
+      return notBlankReason + (found.isEmpty() ? "" : "; found " + String.join(", ", found));
+    }
+
+    /** Returns what to do with a device that is not blank, in sentences. Mounting comes first. */
+    public String advice(String mount) {
+      if (!mounts.isEmpty() || contents.stream().anyMatch(each -> !each.mounts().isEmpty())) {
+        return "It is in use. To keep data on one of its file systems, replace device by uuid (see"
+            + " lsblk -f), and set mount to where it is mounted. Otherwise set another device.";
+      }
+      StringBuilder text = new StringBuilder();
+      contents.stream()
+          .filter(each -> each.mayHideData() && !each.isMountable())
+          .forEach(each -> text.append(each.howToOpen()).append(' '));
+      List<DiskContent> mountable = contents.stream().filter(DiskContent::isMountable).toList();
+      return text
+          + "To keep the data, mount its file system: write {uuid: "
+          + (mountable.size() == 1 ? mountable.get(0).uuid() : "UUID")
+          + ", mount: "
+          + mount
+          + "} in baseline.disks"
+          + (mountable.isEmpty() ? " (lsblk -f shows UUIDs)" : "")
+          + ". Otherwise set another device. Only if nothing on it is needed, clear the disk by"
+          + " hand: wipefs -a, then blkdiscard or dd.";
     }
 
     /** Returns the text form for facts, with one line for each property. */
@@ -177,7 +224,7 @@ public final class BlockDevices {
       StringBuilder text = new StringBuilder();
       text.append(UUID).append(uuid).append('\n').append(DOUBT).append(notBlankReason).append('\n');
       mounts.forEach(m -> text.append(MOUNT).append(m).append('\n'));
-      return text.toString();
+      return text + DiskContent.text(contents);
     }
 
     /** Parses the result of {@link #text()}. */
@@ -194,7 +241,7 @@ public final class BlockDevices {
           mounts.add(line.substring(MOUNT.length()));
         }
       }
-      return new BlockDevice(uuid, doubt, mounts);
+      return new BlockDevice(uuid, doubt, mounts, DiskContent.parse(text));
     }
   }
 }

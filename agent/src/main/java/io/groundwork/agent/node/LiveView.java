@@ -296,4 +296,9 @@ public class LiveView implements NodeView {
   public @Nullable BlockDevice blockDevice(String path) throws IOException {
     return new BlockDevices(root, commands).at(path);
   }
+
+  @Override
+  public List<DiskContent> diskContents() throws IOException {
+    return new DiskSurvey(root, commands).all();
+  }
 }

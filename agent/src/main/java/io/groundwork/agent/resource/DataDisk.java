@@ -32,7 +32,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
   /** The package that contains mkfs.xfs. It has the same name in all distributions. */
   public static final String TOOLS = "xfsprogs";
 
-  private static final String FSTAB = "/etc/fstab";
+  static final String FSTAB = "/etc/fstab";
   private static final int MOST = 4 << 20;
 
   @Override
@@ -62,7 +62,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
     boolean mounted = disk != null && disk.mounts().contains(path);
     if (!mounted) {
-      requireEmpty(node);
+      requireEmpty(node, path);
     }
     return drift
         .compare("fstab", source == null ? "" : source, wanted)
@@ -77,21 +77,29 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     if (now.has("file system")) {
       CheckedCommand.run(node, List.of("mkfs.xfs", "-q", "-m", "uuid=" + uuid, device));
     }
-    if (node.stat(path) == null) {
-      ParentDirectories.make(node, path);
-      node.makeDirectory(path, 0, 0, 0755);
-    }
+    makeMountPoint(node, path);
     if (now.has("fstab")) {
-      PathStatus seen = node.stat(FSTAB);
-      String text = FstabMounts.with(fstab(node), uuid, path);
-      int mode = seen == null ? 0644 : seen.mode();
-      node.write(FSTAB, text.getBytes(StandardCharsets.UTF_8), 0, 0, mode);
-      Systemctl.reload(node);
+      addToFstab(node, "UUID=" + uuid, path, "xfs");
     }
     if (now.has("mounted")) {
       CheckedCommand.run(node, List.of("mount", path));
       SeLinuxLabels.restore(node, path);
     }
+  }
+
+  static void makeMountPoint(Node node, String path) throws IOException {
+    if (node.stat(path) == null) {
+      ParentDirectories.make(node, path);
+      node.makeDirectory(path, 0, 0, 0755);
+    }
+  }
+
+  static void addToFstab(Node node, String source, String path, String type) throws IOException {
+    PathStatus seen = node.stat(FSTAB);
+    String text = FstabMounts.with(fstab(node), source, path, type);
+    int mode = seen == null ? 0644 : seen.mode();
+    node.write(FSTAB, text.getBytes(StandardCharsets.UTF_8), 0, 0, mode);
+    Systemctl.reload(node);
   }
 
   /**
@@ -126,13 +134,14 @@ public record DataDisk(String device, String path, String uuid) implements Resou
       throw new IOException(
           device
               + " is not blank: "
-              + named.notBlankReason()
-              + "; Groundwork never formats a device that may contain data");
+              + named.describe()
+              + "; Groundwork never formats a device that may contain data. "
+              + named.advice(path));
     }
   }
 
   /** Fails if the mount point is not empty, since the mount would hide its content. */
-  private void requireEmpty(NodeView node) throws IOException {
+  static void requireEmpty(NodeView node, String path) throws IOException {
     PathStatus seen = node.stat(path);
     if (seen == null) {
       return;
@@ -146,7 +155,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
   }
 
-  private static String fstab(NodeView node) throws IOException {
+  static String fstab(NodeView node) throws IOException {
     return node.stat(FSTAB) == null
         ? ""
         : new String(node.read(FSTAB, MOST), StandardCharsets.UTF_8);

@@ -28,6 +28,7 @@ public sealed interface Resource
         Directory,
         EnabledUnit,
         ZooKeeperMembership,
+        ExistingDisk,
         Exports,
         File,
         Firewall,

@@ -63,8 +63,33 @@ class BlockDevicesTest {
     blkid =
         new CommandResult(
             0, "DEVNAME=/dev/vdb\nLABEL=backup\nUUID=1-2\nTYPE=ext4\nUSAGE=filesystem\n");
-    assertThat(inspect("/dev/vdb"))
-        .isEqualTo(new BlockDevice("1-2", "it contains ext4 with label backup", List.of()));
+    BlockDevice device = inspect("/dev/vdb");
+    assertThat(device.uuid()).isEqualTo("1-2");
+    assertThat(device.describe())
+        .isEqualTo(
+            "it contains ext4 with label backup; found ext4 on /dev/vdb (UUID 1-2, label backup)");
+    assertThat(device.advice("/data"))
+        .startsWith("To keep the data, mount its file system: write {uuid: 1-2, mount: /data}");
+    assertThat(BlockDevice.parse(device.text())).isEqualTo(device);
+  }
+
+  @Test
+  void volumesThatAreNotActiveAreActivatedFirst() throws IOException {
+    blkid = new CommandResult(0, "DEVNAME=/dev/vdb\nUUID=pv\nTYPE=LVM2_member\n");
+    assertThat(inspect("/dev/vdb").advice("/data"))
+        .containsSubsequence("vgchange -ay", "{uuid: UUID, mount: /data}", "wipefs");
+  }
+
+  @Test
+  void aDiskWithAMountedPartitionIsNeverToBeCleared() throws IOException {
+    put(root, "/sys/class/block/vdb/vdb1/partition", "1\n");
+    put(root, "/sys/class/block/vdb1/dev", "254:1\n");
+    put(root, "/dev/vdb1", "");
+    blkid = new CommandResult(0, "DEVNAME=/dev/vdb1\nUUID=1-2\nTYPE=ext4\n");
+    BlockDevice device = inspect("/dev/vdb");
+    assertThat(device.describe())
+        .isEqualTo("it has partitions: vdb1; found ext4 on /dev/vdb1 (UUID 1-2, mounted on /)");
+    assertThat(device.advice("/data")).contains("uuid").doesNotContain("wipefs");
   }
 
   @Test

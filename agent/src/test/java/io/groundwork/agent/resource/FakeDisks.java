@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Simulates a blank disk, /dev/vdb, and the tools that inspect, format and mount it. */
+/**
+ * Simulates a blank disk /dev/vdb, a disk /dev/vdc with the label old, and the tools that inspect,
+ * format and mount them.
+ */
 final class FakeDisks {
   private final Path root;
   String uuid = "";
@@ -19,6 +22,9 @@ final class FakeDisks {
     Files.createDirectories(root.resolve("proc/self"));
     Files.write(root.resolve("dev/vdb"), new byte[4096]);
     Files.writeString(root.resolve("sys/class/block/vdb/dev"), "254:16\n");
+    Files.createDirectories(root.resolve("sys/class/block/vdc"));
+    Files.write(root.resolve("dev/vdc"), new byte[0]);
+    Files.writeString(root.resolve("sys/class/block/vdc/dev"), "254:32\n");
     Files.writeString(root.resolve("sys/class/block/vdb/ro"), "0\n");
     Files.writeString(root.resolve("sys/class/block/vdb/size"), "2097152\n");
     Files.writeString(root.resolve("proc/self/mountinfo"), "");
@@ -26,6 +32,9 @@ final class FakeDisks {
   }
 
   CommandResult run(List<String> argv) throws IOException {
+    if (argv.get(0).equals("blkid") && !argv.contains("-p")) {
+      return new CommandResult(0, "DEVNAME=/dev/vdc\nLABEL=old\nUUID=7-8\nTYPE=ext4\n");
+    }
     return switch (argv.get(0)) {
       case "blkid" ->
           uuid.isEmpty()
@@ -37,7 +46,10 @@ final class FakeDisks {
         yield new CommandResult(0, "");
       }
       default -> {
-        String line = "30 1 254:16 / " + argv.get(1) + " rw,noatime - xfs /dev/vdb rw\n";
+        String line =
+            argv.get(1).equals("/old")
+                ? "31 1 254:32 / /old rw,noatime - ext4 /dev/vdc rw\n"
+                : "30 1 254:16 / " + argv.get(1) + " rw,noatime - xfs /dev/vdb rw\n";
         Path mounts = root.resolve("proc/self/mountinfo");
         Files.writeString(mounts, line, StandardOpenOption.APPEND);
         yield new CommandResult(0, "");

@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.FirewallState;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.Node.Staging;
@@ -163,6 +164,11 @@ public final class FakeNode extends GoldenCaseState implements Node {
       throw new AssertionError("not scripted: device " + path);
     }
     return devices.get(path);
+  }
+
+  @Override
+  public List<DiskContent> diskContents() {
+    return List.copyOf(contents.values());
   }
 
   @Override

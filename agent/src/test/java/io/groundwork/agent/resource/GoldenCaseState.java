@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.FirewallState;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
@@ -25,6 +26,7 @@ public abstract class GoldenCaseState {
   final Map<String, StoredFile> files = new TreeMap<>();
   final Map<String, String> facts = new HashMap<>();
   final Map<String, BlockDevice> devices = new HashMap<>();
+  final Map<String, DiskContent> contents = new TreeMap<>();
   final Map<String, List<String>> live = new TreeMap<>();
   final Map<String, List<String>> kept = new TreeMap<>();
   FirewallState firewall = FirewallState.NONE;
@@ -92,6 +94,14 @@ public abstract class GoldenCaseState {
         String uuid = w.get(2).equals("-") ? "" : w.get(2);
         List<String> mounts = w.get(3).equals("-") ? List.of() : List.of(w.get(3));
         devices.put(w.get(1), new BlockDevice(uuid, after(line, 4), mounts));
+      }
+      case "content" -> {
+        // DEVICE TYPE UUID MOUNT BOOT-MOUNT LABEL
+        List<String> mounts = w.get(4).equals("-") ? List.of() : List.of(w.get(4));
+        List<String> boot = w.get(5).equals("-") ? List.of() : List.of(w.get(5));
+        contents.put(
+            w.get(1),
+            new DiskContent(w.get(1), w.get(2), w.get(3), after(line, 6), mounts, boot, List.of()));
       }
       case "nodevice" -> devices.put(w.get(1), null);
       case "gone" -> {

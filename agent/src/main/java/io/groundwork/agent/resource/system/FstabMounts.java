@@ -16,7 +16,8 @@ public final class FstabMounts {
   public static @Nullable String source(String fstab, String path) {
     for (String line : fstab.split("\n", -1)) {
       List<String> words = words(line);
-      if (words.size() > 1 && words.get(1).replace("\\040", " ").equals(path)) {
+      if (words.size() > 1
+          && words.get(1).replace("\\040", " ").replaceFirst("(?<=.)/+$", "").equals(path)) {
         return words.get(0);
       }
     }
@@ -26,11 +27,13 @@ public final class FstabMounts {
   /**
    * Returns the text with an added line.
    *
-   * @param uuid UUID of the xfs file system to mount on the path
+   * @param source UUID=... or LABEL=... of the file system to mount on the path
    */
-  public static String with(String fstab, String uuid, String path) {
+  public static String with(String fstab, String source, String path, String type) {
     String end = fstab.isEmpty() || fstab.endsWith("\n") ? "" : "\n";
-    return fstab + end + "UUID=" + uuid + "\t" + path + "\txfs\tnoatime,nofail\t0\t0\n";
+    return fstab
+        + end
+        + String.join("\t", source.replace(" ", "\\040"), path, type, "noatime,nofail", "0", "0\n");
   }
 
   private static List<String> words(String line) {

@@ -19,7 +19,7 @@ class FstabMountsTest {
 
   @Test
   void addingALineKeepsTheOthers() {
-    assertThat(FstabMounts.with("UUID=1 / ext4 defaults 0 1", "1-2", "/data"))
+    assertThat(FstabMounts.with("UUID=1 / ext4 defaults 0 1", "UUID=1-2", "/data", "xfs"))
         .isEqualTo("UUID=1 / ext4 defaults 0 1\nUUID=1-2\t/data\txfs\tnoatime,nofail\t0\t0\n");
   }
 }

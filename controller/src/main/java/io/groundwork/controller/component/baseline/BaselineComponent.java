@@ -3,12 +3,15 @@ package io.groundwork.controller.component.baseline;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.PacketFilter;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.inventory.ComponentSchema;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -57,7 +61,10 @@ public final class BaselineComponent implements Component {
     if (!settings.disks().isEmpty()) {
       paths.add(DataDisks.FSTAB);
     }
-    settings.disks().forEach(d -> paths.addAll(List.of(d.device(), d.mount())));
+    for (BaselineSettings.Disk disk : settings.disks()) {
+      paths.add(Objects.requireNonNullElse(disk.device(), Facts.DISK_CONTENTS));
+      paths.add(disk.mount());
+    }
     return paths;
   }
 
@@ -112,6 +119,11 @@ public final class BaselineComponent implements Component {
   public void preflightConditions(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     FirewallCheck.inspect(planContext, conditions, findings);
+  }
+
+  @Override
+  public LiveStages liveStages(RunControl run) {
+    return new MountStage(run);
   }
 
   @Override

@@ -85,7 +85,7 @@ final class BaselinePhases {
         && !host.accept().contains(Baseline.NO_CLOCK)) {
       wanted.add(Wanted.any("chrony"));
     }
-    if (!settings.disks().isEmpty()) {
+    if (settings.disks().stream().anyMatch(disk -> disk.device() != null)) {
       wanted.add(Wanted.any(DataDisk.TOOLS));
     }
     if (!wanted.isEmpty()) {
@@ -130,12 +130,7 @@ final class BaselinePhases {
   }
 
   private List<Resource> disks(Host host) {
-    List<Resource> work = new ArrayList<>();
-    for (BaselineSettings.Disk disk : Baseline.settings(host).disks()) {
-      String uuid = DataDisks.uuid(planContext, host, disk);
-      work.add(new DataDisk(disk.device(), disk.mount(), uuid));
-    }
-    return work;
+    return DataDisks.of(host).stream().map(d -> DataDisks.resource(planContext, host, d)).toList();
   }
 
   /**

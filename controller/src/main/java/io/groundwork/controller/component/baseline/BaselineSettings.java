@@ -39,7 +39,7 @@ public record BaselineSettings(
             doc = "Limits for logins by item of limits.conf, for example {nofile: 100000}.",
             value = "{}")
         Map<String, String> limits,
-    @Setting(doc = "Data disks to format and mount.", value = "[]") List<Disk> disks,
+    @Setting(doc = "Data disks to mount; blank ones are formatted.", value = "[]") List<Disk> disks,
     @Setting(doc = "Additional package repositories.", value = "[]")
         List<RepositorySetting> repositories,
     @Setting(doc = "Proxy for archives with download: hosts, as http://[USER:PASSWORD@]HOST:PORT.")
@@ -78,10 +78,20 @@ public record BaselineSettings(
     XFS
   }
 
-  /** A disk for data. */
+  /** A disk for data. It has one of device, uuid and label. */
   public record Disk(
-      @Setting(doc = "Device, preferably by its stable name in /dev/disk/by-id.", required = true)
-          String device,
+      @Setting(doc = "Blank device to format, preferably by its stable name in /dev/disk/by-id.")
+          @Nullable String device,
+      @Setting(doc = "UUID of an existing file system, which is mounted and never formatted.")
+          @Nullable String uuid,
+      @Setting(doc = "Label of an existing file system, in place of its UUID.")
+          @Nullable String label,
       @Setting(doc = "Directory where the disk is mounted.", required = true) String mount,
-      @Setting(doc = "File system of the disk.", value = "xfs") FileSystem fs) {}
+      @Setting(doc = "File system that a blank device gets.", value = "xfs") FileSystem fs) {
+
+    /** Returns the name of the disk as in /etc/fstab. */
+    String source() {
+      return device != null ? device : uuid != null ? "UUID=" + uuid : "LABEL=" + label;
+    }
+  }
 }

@@ -15,8 +15,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the baseline settings of an inventory, before any connection is made. */
@@ -26,6 +28,9 @@ final class BaselineValidation {
   private static final Pattern VALUE = Pattern.compile("\\S+([ \\t]+\\S+)*");
   private static final Pattern SERVER = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.:_-]*)");
   private static final Pattern DEVICE = Pattern.compile("/dev(/[A-Za-z0-9._:+-]+)+");
+  private static final Pattern UUID =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+  private static final Pattern LABEL = Pattern.compile("[ -~&&[^\"'\\\\]]+");
   private static final Pattern LIMIT = Pattern.compile("unlimited|infinity|-?[0-9]+");
 
   /** Items of limits.conf(5). */
@@ -189,9 +194,9 @@ final class BaselineValidation {
   private static @Nullable Violation disks(List<Disk> disks) {
     Set<String> seen = new HashSet<>();
     for (Disk disk : disks) {
-      if (!DEVICE.matcher(disk.device()).matches() || disk.device().contains("/..")) {
-        return new Violation(
-            "'" + disk.device() + "' is not a valid device", "expected a path such as /dev/vdb");
+      Violation name = diskName(disk);
+      if (name != null) {
+        return name;
       }
       Violation violation = SettingRules.directory(disk.mount());
       if (violation != null || isSystem(disk.mount())) {
@@ -199,13 +204,38 @@ final class BaselineValidation {
             "a disk cannot be mounted on '" + disk.mount() + "'",
             "expected a separate directory, such as /data or /var/lib/kafka");
       }
-      if (!seen.add(disk.device()) || !seen.add(disk.mount())) {
+      if (!seen.add(disk.source()) || !seen.add(disk.mount())) {
         return new Violation(
-            disk.device() + " or " + disk.mount() + " is used twice",
+            disk.source() + " or " + disk.mount() + " is used twice",
             "each disk needs its own device and mount");
       }
     }
     return null;
+  }
+
+  private static @Nullable Violation diskName(Disk disk) {
+    String device = disk.device();
+    String uuid = disk.uuid();
+    String label = disk.label();
+    if (Stream.of(device, uuid, label).filter(Objects::nonNull).count() != 1) {
+      return new Violation(
+          "the disk for " + disk.mount() + " needs exactly one of device, uuid and label",
+          "device names a blank disk to format; uuid or label names an existing file system");
+    }
+    if (device != null && (!DEVICE.matcher(device).matches() || device.contains("/.."))) {
+      return new Violation(
+          "'" + device + "' is not a valid device",
+          "expected a path such as /dev/vdb; for an existing file system, set uuid or label");
+    }
+    if (uuid != null && !UUID.matcher(uuid).matches()) {
+      return new Violation(
+          "'" + uuid + "' is not a valid UUID", "expected the UUID that lsblk -f shows");
+    }
+    return label == null || LABEL.matcher(label).matches()
+        ? null
+        : new Violation(
+            "'" + label + "' is not a valid label",
+            "expected ASCII without quotes and backslashes; otherwise set uuid");
   }
 
   private static boolean isSystem(String path) {

@@ -4,13 +4,19 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
+import io.groundwork.agent.node.DiskContent;
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.system.FstabMounts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
 import io.groundwork.inventory.Host;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,9 +31,7 @@ public final class DataDisks {
 
   /** Returns the mount points of a host's disks that contain any of these paths. */
   public static List<String> mountsContaining(Host host, Collection<String> paths) {
-    return mounts(host).stream()
-        .filter(m -> paths.stream().anyMatch(p -> p.equals(m) || p.startsWith(m + "/")))
-        .toList();
+    return mounts(host).stream().filter(m -> paths.stream().anyMatch(p -> isWithin(p, m))).toList();
   }
 
   /**
@@ -39,10 +43,68 @@ public final class DataDisks {
         .anyMatch(mount -> facts.mounts().stream().noneMatch(m -> m.path().equals(mount)));
   }
 
+  /**
+   * Checks whether a path will be on a file system that exists, but is not mounted yet. It may hold
+   * data, and {@link MountStage} mounts it before anything else changes.
+   */
+  public static boolean awaitsExistingDisk(PlanContext planContext, Host host, String path) {
+    return awaited(planContext, host).stream().anyMatch(d -> isWithin(path, d.mount()));
+  }
+
+  private static boolean isWithin(String path, String mount) {
+    return path.equals(mount) || path.startsWith(mount + "/");
+  }
+
+  /** Returns the disks with a file system that are not mounted, except those below a blank one. */
+  static List<Disk> awaited(PlanContext planContext, Host host) {
+    Facts facts = planContext.facts(host);
+    List<Disk> awaited = new ArrayList<>();
+    List<String> blank = new ArrayList<>();
+    for (Disk disk : of(host)) {
+      if (mountedOn(facts, disk).isPresent()) {
+        continue;
+      }
+      BlockDevice device = device(facts, disk);
+      boolean exists =
+          disk.device() == null
+              || (device != null && device.uuid().equals(uuid(planContext, host, disk)));
+      if (exists && blank.stream().noneMatch(mount -> isWithin(disk.mount(), mount))) {
+        awaited.add(disk);
+      } else {
+        blank.add(disk.mount());
+      }
+    }
+    return awaited;
+  }
+
+  /** Returns a host's disks in the order in which they are mounted: outer directories first. */
+  static List<Disk> of(Host host) {
+    return host.has(Baseline.NAME)
+        ? Baseline.settings(host).disks().stream()
+            .sorted(Comparator.comparingLong(d -> d.mount().chars().filter(c -> c == '/').count()))
+            .toList()
+        : List.of();
+  }
+
+  static Resource resource(PlanContext planContext, Host host, Disk disk) {
+    return disk.device() == null
+        ? new ExistingDisk(disk.source(), disk.mount())
+        : new DataDisk(disk.source(), disk.mount(), uuid(planContext, host, disk));
+  }
+
   private static List<String> mounts(Host host) {
     return host.has(Baseline.NAME)
         ? Baseline.settings(host).disks().stream().map(Disk::mount).toList()
         : List.of();
+  }
+
+  private static Optional<Mount> mountedOn(Facts facts, Disk disk) {
+    return facts.mounts().stream().filter(m -> m.path().equals(disk.mount())).findFirst();
+  }
+
+  private static @Nullable BlockDevice device(Facts facts, Disk disk) {
+    FileFact fact = facts.files().get(disk.source());
+    return fact == null ? null : BlockDevice.parse(fact.content());
   }
 
   /**
@@ -50,7 +112,7 @@ public final class DataDisks {
    * derived from cluster, host and mount point. So it is the same in every run, and a formatted
    * disk is recognized after the machine was reinstalled.
    */
-  static String uuid(PlanContext planContext, Host host, Disk disk) {
+  private static String uuid(PlanContext planContext, Host host, Disk disk) {
     String source = source(planContext.facts(host), disk);
     if (source != null && source.startsWith(BY_UUID)) {
       return source.substring(BY_UUID.length());
@@ -61,27 +123,68 @@ public final class DataDisks {
   }
 
   private static @Nullable String source(Facts facts, Disk disk) {
+    return FstabMounts.source(fstab(facts), disk.mount());
+  }
+
+  private static String fstab(Facts facts) {
     FileFact fstab = facts.files().get(FSTAB);
-    return fstab == null ? null : FstabMounts.source(fstab.content(), disk.mount());
+    return fstab == null ? "" : fstab.content();
   }
 
   /** Checks whether a disk can be mounted, or formatted if it is blank. */
   static void check(HostCheck check, PlanContext planContext, Host host, Disk disk) {
     Facts facts = planContext.facts(host);
+    if (disk.device() == null) {
+      existing(check, facts, disk);
+      return;
+    }
     String source = source(facts, disk);
     String uuid = uuid(planContext, host, disk);
-    Optional<Mount> there =
-        facts.mounts().stream().filter(m -> m.path().equals(disk.mount())).findFirst();
+    Optional<Mount> there = mountedOn(facts, disk);
     if (there.isPresent()) {
       mounted(check, disk, source, there.get());
     } else if (source != null && !source.startsWith(BY_UUID)) {
       check.error(
           FSTAB + " mounts " + source + " on " + disk.mount(),
           "the inventory has another disk for this directory",
-          "Remove that line, or set another mount.");
+          "If that disk has the data, replace device by its uuid (see lsblk -f). Otherwise remove that line, or set another mount.");
     } else {
       device(check, facts, disk, source, uuid);
     }
+  }
+
+  private static void existing(HostCheck check, Facts facts, Disk disk) {
+    DiskContent found;
+    try {
+      found =
+          new ExistingDisk(disk.source(), disk.mount()).find(facts.diskContents(), fstab(facts));
+    } catch (ExistingDisk.Obstacle obstacle) {
+      check.error(obstacle.what, obstacle.why, obstacle.next);
+      return;
+    }
+    Optional<Mount> there = mountedOn(facts, disk);
+    if (found.mounts().contains(disk.mount())) {
+      check.pass(found.device() + " (" + disk.source() + ") is mounted on " + disk.mount());
+    } else if (there.isPresent()) {
+      check.error(
+          there.get().source() + " is already mounted on " + disk.mount(),
+          "the inventory has " + disk.source() + " for this directory",
+          "Correct the inventory, or unmount it.");
+    } else if (requireEmpty(check, facts, disk)) {
+      check.pass("install mounts " + found.describe() + " on " + disk.mount() + ", with its data");
+    }
+  }
+
+  private static boolean requireEmpty(HostCheck check, Facts facts, Disk disk) {
+    FileFact target = facts.files().get(disk.mount());
+    if (target != null && target.entries().stream().anyMatch(e -> !e.equals("lost+found"))) {
+      check.error(
+          disk.mount() + " is not empty",
+          "a disk that is mounted there would hide the existing files",
+          "Move the files to another place, or set another mount.");
+      return false;
+    }
+    return true;
   }
 
   private static void mounted(HostCheck check, Disk disk, @Nullable String source, Mount there) {
@@ -90,18 +193,17 @@ public final class DataDisks {
     } else {
       check.error(
           there.source() + " is already mounted on " + disk.mount(),
-          FSTAB + " does not identify it by UUID, so it may not be " + disk.device(),
-          "If it is the right disk, set its UUID in " + FSTAB + ". Otherwise unmount it.");
+          FSTAB + " does not identify it by UUID, so it may not be " + disk.source(),
+          "If it is the right disk, replace device by its uuid (see lsblk -f). Otherwise unmount it.");
     }
   }
 
   private static void device(
       HostCheck check, Facts facts, Disk disk, @Nullable String source, String uuid) {
-    FileFact fact = facts.files().get(disk.device());
-    BlockDevice device = fact == null ? null : BlockDevice.parse(fact.content());
+    BlockDevice device = device(facts, disk);
     if (device == null) {
       check.error(
-          disk.device() + " does not exist",
+          disk.source() + " does not exist",
           "the disk for " + disk.mount() + " is missing, or has another name",
           "List the disks with lsblk. Names in /dev/disk/by-id never change.");
     } else if (!device.uuid().equals(uuid) && source != null) {
@@ -112,37 +214,35 @@ public final class DataDisks {
               + " on "
               + disk.mount()
               + ", but "
-              + disk.device()
+              + disk.source()
               + " does not have this UUID",
           "the disk with the data is missing, or was replaced",
-          "Reconnect the disk. To replace it with a blank one, remove the line first.");
+          device.notBlankReason().isEmpty()
+              ? "Reconnect the disk. To replace it with a blank one, remove the line first."
+              : "Reconnect the disk, or remove the line to use this one, which is not blank: "
+                  + device.describe()
+                  + ". "
+                  + device.advice(disk.mount()));
     } else if (!device.uuid().equals(uuid) && !device.notBlankReason().isEmpty()) {
       check.error(
-          disk.device() + " is not blank: " + device.notBlankReason(),
+          disk.source() + " is not blank: " + device.describe(),
           "Groundwork never formats a disk that may contain data",
-          "Set another device. If the data can be deleted, clear the disk by hand: wipefs -a, then"
-              + " blkdiscard or dd.");
-    } else {
+          device.advice(disk.mount()));
+    } else if (requireEmpty(check, facts, disk)) {
       target(check, facts, disk, device.uuid().equals(uuid));
     }
   }
 
   private static void target(HostCheck check, Facts facts, Disk disk, boolean formatted) {
-    FileFact target = facts.files().get(disk.mount());
     boolean xfs = facts.traits().fileSystems().contains("xfs") || facts.traits().hasKernelModules();
-    if (target != null && target.entries().stream().anyMatch(e -> !e.equals("lost+found"))) {
-      check.error(
-          disk.mount() + " is not empty",
-          "a disk that is mounted there would hide the existing files",
-          "Move the files to another place, or set another mount.");
-    } else if (!xfs) {
+    if (!xfs) {
       check.error(
           "this kernel cannot mount xfs",
-          disk.device() + " needs an xfs file system",
+          disk.source() + " needs an xfs file system",
           "Boot a kernel that supports xfs.");
     } else {
       check.pass(
-          disk.device()
+          disk.source()
               + (formatted
                   ? " already has an xfs file system that Groundwork created"
                   : " is blank; install formats it with xfs"));
