@@ -14,7 +14,7 @@ metadata:
   name: ${service.name()}
   namespace: ${YamlText.quoted(service.namespace())}
 data:
-  @for(var file : service.files())
+  @for(var file : service.podFiles())
   ${file.name()}: |
 ${file.indented()}
   @endfor

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
  * @param kubernetes version of the cluster
  * @param catchUpSeconds time that a restarted pod needs before the next one may restart
  * @param files the start script start.sh, and the files that it reads
+ * @param startCheck further lines for the check of the volume. They only decide whether a pod may
+ *     start, so a change restarts none
  * @param permanentFiles files that must never change as long as the service has its data
  */
 public record StatefulService(
@@ -30,6 +32,7 @@ public record StatefulService(
     Storage storage,
     int catchUpSeconds,
     List<ConfigFile> files,
+    String startCheck,
     List<ConfigFile> permanentFiles) {
   /** Where the pods see their volume. */
   public static final String DATA = "/data";
@@ -119,6 +122,16 @@ public record StatefulService(
   /** Returns the selector for the pods. */
   public static String selector(String name) {
     return "app.kubernetes.io/name=" + name;
+  }
+
+  /** Returns the files as the pods get them. */
+  public List<ConfigFile> podFiles() {
+    ConfigFile check = ConfigFile.ofVolumeCheck();
+    return files.stream()
+        .map(
+            file ->
+                file.equals(check) ? new ConfigFile(file.name(), file.text() + startCheck) : file)
+        .toList();
   }
 
   /** Returns a text that changes with the files, so that Kubernetes restarts the pods. */

@@ -78,6 +78,7 @@ public final class KubernetesKafka {
         new Storage(settings.storageClass(), settings.size()),
         CATCH_UP_SECONDS,
         files(settings, config),
+        ConfigFile.ofProgram(KubernetesKafka.class, "empty-volume.sh").text(),
         settings.isKraft() ? config.permanentFiles() : List.of());
   }
 

@@ -67,6 +67,7 @@ public final class KubernetesZooKeeper {
         new Storage(settings.storageClass(), settings.size()),
         CATCH_UP_SECONDS,
         files(settings),
+        "",
         List.of(members(settings, replicas(inventory))));
   }
 

@@ -24,7 +24,7 @@ public final class PodScript {
       Files.createDirectories(root.resolve(directory));
     }
     for (ConfigFile file :
-        Stream.of(service.files(), service.permanentFiles()).flatMap(List::stream).toList()) {
+        Stream.of(service.podFiles(), service.permanentFiles()).flatMap(List::stream).toList()) {
       addConfig(file.name(), file.text());
     }
     for (Variable variable : service.container().environment()) {
@@ -61,6 +61,15 @@ public final class PodScript {
         java, "#!/bin/sh\necho \"$*\" >>" + calls + "\ncase $* in *" + word + "*) exit 1;; esac\n");
     if (!java.toFile().setExecutable(true)) {
       throw new IOException(java + " cannot be made executable");
+    }
+  }
+
+  /** Gives the program a tool that prints this text, and ends with this exit code. */
+  public void addTool(String name, String output, int exit) throws IOException {
+    Path tool = Files.createDirectories(root.resolve("program/bin")).resolve(name);
+    Files.writeString(tool, "#!/bin/sh\ncat <<'END'\n" + output + "\nEND\nexit " + exit + "\n");
+    if (!tool.toFile().setExecutable(true)) {
+      throw new IOException(tool + " cannot be made executable");
     }
   }
 

@@ -82,7 +82,7 @@ class BrokerStartTest {
     assertThat(pod.errors()).isEmpty();
     StatefulService service =
         KubernetesKafka.service(PlanContextBuilder.example(example).inventory()).orElseThrow();
-    for (ConfigFile file : service.files()) {
+    for (ConfigFile file : service.podFiles()) {
       assertThat(file.text()).doesNotContainPattern("(?m)^\\s*source |\\[\\[|\\bfunction ");
     }
   }
@@ -155,6 +155,7 @@ class BrokerStartTest {
   void anEmptyVolumeIsFormattedAgainOnlyIfOtherControllersHaveTheData() throws IOException {
     PodScript pod = pod(KAFKA_4, "kafka-1");
     pod.addConfig("complete", "true");
+    pod.addTool("kafka-topics.sh", "", 0);
     pod.failJavaFor("MetadataQuorumCommand");
     assertThat(pod.run("start.sh")).isEqualTo(1);
     assertThat(pod.errors()).contains("the volume of kafka-1 is empty, but the cluster has data");
@@ -167,6 +168,77 @@ class BrokerStartTest {
     pod.failJavaFor("nothing");
     assertThat(pod.run("start.sh")).isZero();
     assertThat(pod.javaCalls()).hasSize(3);
+  }
+
+  /** Returns an empty broker 1 of a cluster with one partition, whose fields are separated by |. */
+  private PodScript emptyBroker(String example, String partition) throws IOException {
+    PodScript pod = pod(example, "kafka-1");
+    pod.addConfig("complete", "true");
+    String topic = "Topic: orders|TopicId: 1|PartitionCount: 1|ReplicationFactor: 3|Configs: ";
+    String lines = topic + "\n|Topic: orders|Partition: 1|" + partition;
+    pod.addTool("kafka-topics.sh", lines.replace('|', '\t'), 0);
+    return pod;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Leader: none|Replicas: 0,1,2|Isr: 1",
+        "Leader: 1|Replicas: 0,1,2|Isr: 1,0,2|Elr: N/A|LastKnownElr: N/A",
+        "Leader: 0|Replicas: 0,1,2|Isr: 0,1|Elr: |LastKnownElr: ",
+        "Leader: none|Replicas: 0,1,2|Isr: |Elr: 2,1|LastKnownElr: ",
+        "Leader: none|Replicas: 1|Isr: |Elr: |LastKnownElr: 1"
+      })
+  void anEmptyBrokerDoesNotStartWhileTheClusterCountsOnItsData(String partition)
+      throws IOException {
+    for (String example : List.of(KAFKA_3, KAFKA_4)) {
+      PodScript pod = emptyBroker(example, partition);
+      assertThat(pod.run("start.sh")).isEqualTo(1);
+      assertThat(pod.errors()).contains("the cluster counts on its data of orders: restore");
+      assertThat(pod.javaCalls()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Leader: 0|Replicas: 0,1,2|Isr: 0,2",
+        "Leader: 0|Replicas: 0,1,2|Isr: 0|Elr: 1|LastKnownElr: ",
+        "Leader: none|Replicas: 1,11,12|Isr: 11,12|Elr: 21|LastKnownElr: ",
+        "Leader: none|Replicas: 1|Isr: "
+      })
+  void anEmptyBrokerStartsIfOthersHaveTheDataOrThereNeverWasAny(String partition)
+      throws IOException {
+    PodScript pod = emptyBroker(KAFKA_3, partition);
+    assertThat(pod.run("start.sh")).isZero();
+    assertThat(pod.javaCalls()).singleElement().asString().contains("kafka.Kafka");
+  }
+
+  @Test
+  void anEmptyBrokerDoesNotStartWithoutAnAnswerButOneWithDataDoes() throws IOException {
+    PodScript pod = emptyBroker(KAFKA_3, "");
+    pod.addTool("kafka-topics.sh", "Error while executing topic command : Timed out", 1);
+    assertThat(pod.run("start.sh")).isEqualTo(1);
+    assertThat(pod.errors()).contains("no other broker answers");
+    Files.createFile(pod.data("kafka/meta.properties"));
+    assertThat(pod.run("start.sh")).isZero();
+  }
+
+  @Test
+  void topicsAreGivenUpByNameAndOnlyOnce() throws IOException {
+    PodScript pod = emptyBroker(KAFKA_3, "Leader: none|Replicas: 1|Isr: 1");
+    Files.writeString(pod.data("lose"), "order\nothers\n");
+    assertThat(pod.run("start.sh")).isEqualTo(1);
+    Files.writeString(pod.data("lose"), "others\norders\n");
+    assertThat(pod.run("start.sh")).isZero();
+    assertThat(pod.run("start.sh")).isEqualTo(1);
+  }
+
+  @Test
+  void theCheckOfEmptyVolumesRestartsNoPodOfVersion120() {
+    assertThat(KubernetesKafka.service(PlanContextBuilder.example(KAFKA_4).inventory()))
+        .map(StatefulService::checksum)
+        .contains("d457166376f1d696");
   }
 
   @Test
