@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -15,6 +16,7 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,8 +106,15 @@ public final class StopCommand extends HostCommand {
   /** Plans the stop of all services, to find those that run. */
   private static IntendedChange plan(RunContext context, PlanContext hosts) {
     ClusterPlan plan = new ClusterServices(context, hosts).planStop(hosts.facts().keySet());
-    return () -> plan;
+    List<Host> selected =
+        hosts.inventory().hosts().values().stream()
+            .filter(host -> hosts.facts().containsKey(host.name()))
+            .filter(host -> context.scope().changeableHosts().contains(host.name()))
+            .toList();
+    return new Stop(plan, Outage.of(Outage.Kind.STOP, selected));
   }
+
+  private record Stop(ClusterPlan plan, Outage outage) implements IntendedChange {}
 
   /** Returns the components in the order of stopping, which is the playbook's order reversed. */
   private static List<ComponentToStop> parts(RunContext context, ClusterPlan plan) {

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -15,10 +16,12 @@ import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Simulates a component whose phases a test defines. Hosts that do not take part in the run are
  * left out.
  */
-public class FakeComponent implements Component {
+public class FakeComponent implements Component, StorageProvider {
 
   /** Has no settings. */
   record Settings() {}
@@ -49,6 +52,7 @@ public class FakeComponent implements Component {
   public final List<Finding> findings = new ArrayList<>();
   public final List<Gate> stopGates = new ArrayList<>();
   final List<Gate> stoppedGates = new ArrayList<>();
+  public final List<Finding> dependantFindings = new ArrayList<>();
   public final Map<String, String> revertBlockedBy = new LinkedHashMap<>();
   @Nullable String changeBlockedBy = "all must take part";
 
@@ -149,6 +153,16 @@ public class FakeComponent implements Component {
               }
             });
     return phase.with(work);
+  }
+
+  @Override
+  public void checkDependants(
+      PlanContext planContext,
+      Outage outage,
+      NodeQueries nodeQueries,
+      Function<Host, Condition> conditions,
+      Findings findings) {
+    dependantFindings.forEach(findings::add);
   }
 
   @Override

@@ -1,12 +1,14 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A round of reboots, before its first change.
@@ -41,5 +43,12 @@ record RebootRound(
   @Override
   public List<Finding> availabilityRisks(NodeQueries nodeQueries) {
     return preflight.availabilityRisks(List.copyOf(waiting.keySet()), stopped);
+  }
+
+  @Override
+  public @Nullable Outage outage() {
+    return waiting.isEmpty()
+        ? null
+        : Outage.of(Outage.Kind.REBOOT, waiting.values().stream().map(RebootHost::host).toList());
   }
 }

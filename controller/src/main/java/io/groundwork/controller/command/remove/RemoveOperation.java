@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.remove;
 
 import io.groundwork.controller.component.MemberExit;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
@@ -94,9 +95,13 @@ public final class RemoveOperation implements Operation {
     RunContext others = remaining.context();
     PlanContext rest = remaining.planContext();
     boolean deletesData = removeOptions.dataDeletionConsent() != null;
+    Outage gone =
+        reachability == null ? null : Outage.of(Outage.Kind.GONE, List.of(leaving.host()));
     ClusterPlan plan =
         review
-            .require(rest, hosts -> new Departure(remaining.plan(), leaving.removal(), deletesData))
+            .require(
+                rest,
+                hosts -> new Departure(remaining.plan(), leaving.removal(), gone, deletesData))
             .plan();
     PartitionRebalance moves =
         leaving.host().has(HostRemoval.KAFKA)
@@ -128,7 +133,8 @@ public final class RemoveOperation implements Operation {
   }
 
   /** What a removal changes on the hosts that stay, and uninstalls from the one that leaves. */
-  private record Departure(ClusterPlan plan, @Nullable Removal removal, boolean deletesData)
+  private record Departure(
+      ClusterPlan plan, @Nullable Removal removal, @Nullable Outage outage, boolean deletesData)
       implements IntendedChange {}
 
   private LeavingHost connect(RunContext context) {

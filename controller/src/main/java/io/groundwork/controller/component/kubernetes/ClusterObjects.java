@@ -11,6 +11,7 @@ import io.groundwork.controller.report.Event.Finding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -128,11 +129,20 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
 
   /** Returns these columns of the objects of a kind, in all namespaces. */
   public List<List<String>> rows(String kind, List<String> columns) {
-    return text(new KubernetesQuery.Objects(kind, "", "", columns, MILLIS))
-        .lines()
-        .map(line -> List.of(line.split("\t", -1)))
-        .filter(row -> row.size() == columns.size())
-        .toList();
+    return answeredRows(kind, columns).orElse(List.of());
+  }
+
+  /** Does the same; empty if the API server does not answer. */
+  Optional<List<List<String>>> answeredRows(String kind, List<String> columns) {
+    return ask(new KubernetesQuery.Objects(kind, "", "", columns, MILLIS))
+            instanceof Answer.Text text
+        ? Optional.of(
+            text.text()
+                .lines()
+                .map(line -> List.of(line.split("\t", -1)))
+                .filter(row -> row.size() == columns.size())
+                .toList())
+        : Optional.empty();
   }
 
   private String text(NodeQuery.ReadOnly query) {

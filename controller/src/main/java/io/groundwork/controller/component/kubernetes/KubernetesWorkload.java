@@ -14,4 +14,9 @@ public interface KubernetesWorkload extends Component {
    * which must have been validated.
    */
   List<ManifestFile> manifests(Inventory inventory);
+
+  /** Checks whether a claim is for the component's pods. */
+  default boolean owns(Inventory inventory, VolumeClaim claim) {
+    return false;
+  }
 }

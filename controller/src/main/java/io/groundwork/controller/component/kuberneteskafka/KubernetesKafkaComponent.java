@@ -18,6 +18,7 @@ import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.StatefulService;
+import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
 import io.groundwork.inventory.ComponentSchema;
@@ -66,6 +67,11 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload, Reboo
         .map(Host::address)
         .filter(IpAddresses::isLiteral)
         .toList();
+  }
+
+  @Override
+  public boolean owns(Inventory inventory, VolumeClaim claim) {
+    return KubernetesKafka.service(inventory).filter(claim::belongsTo).isPresent();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.Directory;
@@ -9,8 +10,11 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
@@ -28,13 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Provides persistent volumes on the storage of hosts with the role: on their exports over NFS, and
  * on their own directories.
  */
 @AutoService(Component.class)
-public final class KubernetesStorageComponent implements KubernetesWorkload {
+public final class KubernetesStorageComponent implements KubernetesWorkload, StorageProvider {
   private static final String NAME = StorageVolumes.NAME;
 
   /**
@@ -106,6 +111,16 @@ public final class KubernetesStorageComponent implements KubernetesWorkload {
     } else {
       check.pass(path + (directory == null ? " will be created" : " can be used"));
     }
+  }
+
+  @Override
+  public void checkDependants(
+      PlanContext planContext,
+      Outage outage,
+      NodeQueries nodeQueries,
+      Function<Host, Condition> conditions,
+      Findings findings) {
+    new VolumeUsers(planContext, outage, findings).check(nodeQueries);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
+import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
 import io.groundwork.inventory.ComponentSchema;
@@ -37,6 +38,11 @@ public final class KubernetesZooKeeperComponent implements KubernetesWorkload, R
   @Override
   public void validate(Inventory inventory, Problems problems) {
     KubernetesZooKeeperValidation.check(inventory, problems);
+  }
+
+  @Override
+  public boolean owns(Inventory inventory, VolumeClaim claim) {
+    return KubernetesZooKeeper.service(inventory).filter(claim::belongsTo).isPresent();
   }
 
   @Override

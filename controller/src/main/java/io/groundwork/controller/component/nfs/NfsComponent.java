@@ -7,10 +7,12 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.inventory.ComponentSchema;
@@ -19,7 +21,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * to every host, so that a host that has lost the role stops exporting.
  */
 @AutoService(Component.class)
-public final class NfsComponent implements Component, RebootHooks {
+public final class NfsComponent implements Component, StorageProvider {
 
   @Override
   public ComponentSchema schema() {
@@ -81,9 +83,14 @@ public final class NfsComponent implements Component, RebootHooks {
   }
 
   @Override
-  public void checkReboot(
-      PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {
-    ServerReboot.warn(planContext, host, condition, findings);
+  public void checkDependants(
+      PlanContext planContext,
+      Outage outage,
+      NodeQueries nodeQueries,
+      Function<Host, Condition> conditions,
+      Findings findings) {
+    NfsServer.in(planContext, outage)
+        .forEach(server -> new ExportClients(server, outage.kind()).check(conditions, findings));
   }
 
   @Override

@@ -9,8 +9,12 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
+import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.inventory.Host;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds directories that a host exports now and the inventory no longer has. Their data stays. */
 final class WithdrawnExports {
@@ -48,24 +52,41 @@ final class WithdrawnExports {
       if (paths.isEmpty()) {
         continue;
       }
-      new ClusterObjects(planContext, nodeQueries)
-          .claimedVolumes().stream()
-              .filter(
-                  volume -> volume.server().equals(host.address()) && paths.contains(volume.path()))
-              .forEach(
-                  volume ->
-                      findings.add(
-                          RollingRestartPolicy.missingData(
-                              host.name(),
-                              volume.path()
-                                  + " would no longer be exported, but it is the volume of the claim "
-                                  + volume.namespace()
-                                  + "/"
-                                  + volume.claim(),
-                              "its pod would lose access to its data",
-                              "Put the export back. To give it up, first delete the pod's claim and the volume "
-                                  + volume.name()
-                                  + " with kubectl.")));
+      NfsServer server = new NfsServer(planContext, host);
+      Optional<List<VolumeClaim>> claims =
+          VolumeClaim.readAll(new ClusterObjects(planContext, nodeQueries));
+      for (String path : paths) {
+        Stream<String> claimed =
+            claims.orElse(List.of()).stream()
+                .filter(
+                    claim ->
+                        claim.kind() == VolumeClaim.Kind.NFS
+                            && server.isCalled(claim.place())
+                            && isWithdrawn(host, claim.path(), path))
+                .map(claim -> "the claim " + claim.namespace() + "/" + claim.name());
+        // Pods keep running without an API server, also in a cluster that the inventory lacks.
+        Stream<String> mounted =
+            server.mounts().stream()
+                .filter(mount -> mount.isOfPod() && isWithdrawn(host, mount.export(), path))
+                .map(NfsServer.ClientMount::toString);
+        Stream.concat(claimed, mounted)
+            .findFirst()
+            .ifPresent(
+                user ->
+                    findings.add(
+                        RollingRestartPolicy.missingData(
+                            host.name(),
+                            path + " would no longer be exported, but it is the volume of " + user,
+                            "its pod would lose access to its data",
+                            "Put the export back. To give it up, first delete the pod, its claim and its volume with kubectl.")));
+      }
     }
+  }
+
+  /** Checks whether a directory is in a withdrawn export, and in none that stays. */
+  private static boolean isWithdrawn(Host host, String directory, String export) {
+    return Path.of(directory).startsWith(export)
+        && NfsHosts.exports(host).stream()
+            .noneMatch(each -> Path.of(directory).startsWith(each.path()));
   }
 }

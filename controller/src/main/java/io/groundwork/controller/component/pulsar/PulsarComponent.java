@@ -19,6 +19,7 @@ import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
+import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -70,6 +71,16 @@ public final class PulsarComponent implements KubernetesWorkload {
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements().data(List.of(settings(host).directory()));
+  }
+
+  @Override
+  public boolean owns(Inventory inventory, VolumeClaim claim) {
+    return inventory.with(NAME).stream()
+        .map(PulsarComponent::settings)
+        .anyMatch(
+            settings ->
+                settings.namespace().equals(claim.namespace())
+                    && claim.path().startsWith(settings.directory() + "/"));
   }
 
   @Override

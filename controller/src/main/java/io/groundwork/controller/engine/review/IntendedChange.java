@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.ClusterPlan;
@@ -48,6 +49,11 @@ public interface IntendedChange {
 
   /** Returns what the command uninstalls; null if nothing. */
   default @Nullable Removal removal() {
+    return null;
+  }
+
+  /** Returns the hosts that go out of service without a {@link #removal}; null if none. */
+  default @Nullable Outage outage() {
     return null;
   }
 

@@ -60,13 +60,30 @@ class VolumeEditTest {
   @Test
   void anExportIsWithdrawnOnlyWithoutAClaim() {
     cluster.facts("storage1").file(Exports.PATH + "#/", EXPORT + " 10.9.0.0/24(rw)");
-    volumes = "pv\tclass\t10.9.0.5\t" + EXPORT + "\t\tkafka\tdata-kafka-0\tBound\n";
+    volumes = "kafka\tdata-kafka-0\tBound\t10.9.0.5\t" + EXPORT + "\t\t\n";
     assertThat(refused("nfs")).singleElement().asString().contains(EXPORT, "kafka/data-kafka-0");
 
     volumes = volumes.replace("Bound", "Released");
     assertThat(refused("nfs")).isEmpty();
     assertThat(FindingText.problems(cluster.preflight("nfs")))
         .contains("W storage1 export-withdrawn: " + EXPORT + " will no longer be exported");
+  }
+
+  @Test
+  void anExportThatAPodHasMountedStaysAlsoWithoutAnApiServer() {
+    cluster.facts("cp1").withoutListeners();
+    cluster.facts("storage1").file(Exports.PATH + "#/", EXPORT + " 10.9.0.0/24(rw)");
+    cluster
+        .facts("w2")
+        .mount(
+            "10.9.0.5:" + EXPORT + "/a",
+            "/var/lib/kubelet/pods/1/volumes/kubernetes.io~nfs/pv",
+            "nfs4",
+            -1);
+
+    assertThat(refused("nfs"))
+        .containsExactly(
+            EXPORT + " would no longer be exported, but it is the volume of a pod on w2");
   }
 
   @Test

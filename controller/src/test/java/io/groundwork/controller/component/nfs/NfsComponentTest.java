@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.controller.fixture.ConditionBuilder;
@@ -54,10 +55,17 @@ class NfsComponentTest {
             .client(22, "10.99.0.1", 1);
     Findings findings = new Findings();
 
-    for (String host : cluster.hosts()) {
-      nfs.checkReboot(cluster.planContext(), cluster.host(host), condition::build, findings);
-    }
+    nfs.checkDependants(
+        cluster.planContext(),
+        Outage.of(Outage.Kind.REBOOT, cluster.hosts().stream().map(cluster::host).toList()),
+        (host, query) -> {
+          throw new AssertionError(query);
+        },
+        host -> condition.build(),
+        findings);
 
+    assertThat(findings.losses())
+        .containsExactly("The NFS clients of server hang while it reboots: client, 10.77.0.99.");
     assertThat(FindingText.problems(findings.all()))
         .containsExactly(
             "W server nfs-clients: an NFS server for 10.77.0.0/24; connected now: client, 10.77.0.99");
