@@ -1,5 +1,6 @@
 package io.groundwork.inventory;
 
+import io.groundwork.inventory.tree.InventoryContent;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,13 +17,15 @@ import java.util.function.Predicate;
  * @param hosts by name, in the order of the file; the order has no meaning
  * @param secrets all secret texts that were filled in, which must be masked in all output
  * @param programs what reads the stored secrets in this run, also those of other inventories
+ * @param content what the files say, for a comparison with earlier inventories
  */
 public record Inventory(
     Path file,
     String cluster,
     Map<String, Host> hosts,
     List<Secret> secrets,
-    SecretPrograms programs) {
+    SecretPrograms programs,
+    InventoryContent content) {
 
   public Inventory {
     hosts = new HostMap(hosts);
@@ -30,21 +33,21 @@ public record Inventory(
 
   /** Creates an inventory that may not run programs. */
   public Inventory(Path file, String cluster, Map<String, Host> hosts, List<Secret> secrets) {
-    this(file, cluster, hosts, secrets, SecretPrograms.NONE);
+    this(file, cluster, hosts, secrets, SecretPrograms.NONE, InventoryContent.NONE);
   }
 
   /** Returns the inventory with only the matching hosts, in the same order. */
   public Inventory filter(Predicate<Host> wanted) {
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
-    return new Inventory(file, cluster, left, secrets, programs);
+    return new Inventory(file, cluster, left, secrets, programs, content);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
   public Inventory with(Host host) {
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
-    return new Inventory(file, cluster, all, secrets, programs);
+    return new Inventory(file, cluster, all, secrets, programs, content);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

@@ -12,6 +12,7 @@ import io.groundwork.inventory.bind.Binder;
 import io.groundwork.inventory.bind.SettingTypes;
 import io.groundwork.inventory.bind.UnknownKeys;
 import io.groundwork.inventory.tree.InputLimit;
+import io.groundwork.inventory.tree.InventoryContent;
 import io.groundwork.inventory.tree.ProblemList;
 import io.groundwork.inventory.tree.YamlNode.UnreadableNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
@@ -178,7 +179,8 @@ public final class InventoryLoader {
     Map<String, Host> hosts = new HostsReader(binder, reader, problems).read(top, TOP_KEYS);
     located.afterReading(hosts.keySet());
     new HostChecks(located).check(hosts.values());
-    return new Inventory(file, cluster, hosts, problems.secrets(), programs);
+    return new Inventory(
+        file, cluster, hosts, problems.secrets(), programs, new InventoryContent(top));
   }
 
   private void reportUnknownKey(String key, YamlMap.Entry entry) {

@@ -42,7 +42,12 @@ final class SudoPasswordPrompt {
     inventory.hosts().forEach((name, host) -> hosts.put(name, with(host, secret)));
     Inventory asked =
         new Inventory(
-            inventory.file(), inventory.cluster(), Collections.unmodifiableMap(hosts), secrets);
+            inventory.file(),
+            inventory.cluster(),
+            Collections.unmodifiableMap(hosts),
+            secrets,
+            inventory.programs(),
+            inventory.content());
     report.mask(InventorySecrets.mask(asked));
     return asked;
   }

@@ -114,7 +114,12 @@ final class GatherFacts {
 
   private Facts facts(Host host, Session session) {
     List<String> paths =
-        new ArrayList<>(List.of(FormerMember.RECORDS, RebootQuery.RECORD, ClusterRecord.EVIDENCE));
+        new ArrayList<>(
+            List.of(
+                FormerMember.RECORDS,
+                RebootQuery.RECORD,
+                ClusterRecord.EVIDENCE,
+                InventoryHistory.EVIDENCE));
     if (access == Access.DESCRIBE) {
       paths.add(Facts.INODES);
     }

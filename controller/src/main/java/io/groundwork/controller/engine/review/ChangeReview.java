@@ -13,11 +13,11 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,20 +30,15 @@ import org.jspecify.annotations.Nullable;
  * before {@link #confirm}, except in {@link #resume}: the {@link SessionPool} refuses that.
  */
 public final class ChangeReview {
-  /** The commands after which the inventory describes what is on the hosts of their plan. */
-  private static final Set<ChangingCommand> APPLYING_INVENTORY =
-      EnumSet.of(
-          ChangingCommand.INSTALL,
-          ChangingCommand.REMOVE_HOST,
-          ChangingCommand.REMOVE_DEAD_HOST,
-          ChangingCommand.REBUILD);
 
   private final RunContext context;
   private final ChangingCommand command;
   private final ClusterRecords records;
   private final Set<String> identified = new HashSet<>();
+  private final Set<Finding> warned = new HashSet<>();
   private final Set<String> losses = new LinkedHashSet<>();
   private @Nullable IntendedChange passed;
+  private @Nullable OlderInventory older;
 
   public ChangeReview(RunContext context, ChangingCommand command) {
     this(context, command, null);
@@ -66,7 +61,16 @@ public final class ChangeReview {
    */
   public void identify(PlanContext hosts) {
     if (identified.addAll(hosts.facts().keySet())) {
-      stopAtError(Round.IDENTITY, hosts);
+      try {
+        stopAtError(Round.IDENTITY, hosts);
+      } catch (RunAbortedException e) {
+        warnIfOlder(hosts, null);
+        throw e;
+      }
+      if (!command.appliesInventory()) {
+        // Its warning needs no plan, and the command may refuse before it has one.
+        warnIfOlder(hosts, null);
+      }
     }
   }
 
@@ -89,8 +93,16 @@ public final class ChangeReview {
     passed = null;
     losses.clear();
     identify(hosts);
-    stopAtError(Round.HOSTS, hosts);
-    C change = planner.apply(hosts);
+
+    C change;
+    try {
+      stopAtError(Round.HOSTS, hosts);
+      change = planner.apply(hosts);
+    } catch (RunAbortedException e) {
+      warnIfOlder(hosts, null);
+      throw e;
+    }
+    warnIfOlder(hosts, change);
     boolean passes = report(change.ownFindings());
     for (ReviewCheck check : checks(Round.PLAN)) {
       boolean isMet = report(run(check, change));
@@ -111,6 +123,11 @@ public final class ChangeReview {
   public <T> T resume(Supplier<T> planner) {
     IntendedChange unused = requirePassed();
     return context.sessionPool().allowChangesDuring(planner);
+  }
+
+  private void warnIfOlder(PlanContext hosts, @Nullable IntendedChange change) {
+    older = new OlderInventory(context, command, hosts, host -> records.isOfCluster(hosts, host));
+    older.findings(change).stream().filter(warned::add).forEach(context::report);
   }
 
   private IntendedChange requirePassed() {
@@ -134,6 +151,8 @@ public final class ChangeReview {
   public void confirm(UserConsent consent, List<String> question) {
     IntendedChange change = requirePassed();
     List<String> sentences = new ArrayList<>(records.question());
+    OlderInventory history = Objects.requireNonNull(older);
+    sentences.addAll(history.question());
     sentences.addAll(losses);
     sentences.addAll(question);
     if (!sentences.isEmpty()) {
@@ -141,8 +160,8 @@ public final class ChangeReview {
     }
     context.cancellation().throwIfCancelled();
     context.sessionPool().allowChanges();
-    if (APPLYING_INVENTORY.contains(command)) {
-      records.write(change.plan());
+    if (command.appliesInventory()) {
+      records.write(change.plan(), List.of(history.records(change.plan())));
     }
   }
 

@@ -21,5 +21,10 @@ public enum ChangingCommand {
   REBUILD,
   RESET,
   /** A {@code reset} that hands an adopted cluster back. */
-  HAND_BACK
+  HAND_BACK;
+
+  /** Checks whether the inventory describes what is on the hosts of its plan afterwards. */
+  boolean appliesInventory() {
+    return this == INSTALL || this == REMOVE_HOST || this == REMOVE_DEAD_HOST || this == REBUILD;
+  }
 }

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
@@ -184,8 +185,21 @@ final class ClusterRecords {
     return String.join(", ", new TreeSet<>(otherNames.values()));
   }
 
-  /** Records the selected components on the hosts of a plan, before it is applied. */
-  void write(ClusterPlan plan) {
+  /** Checks whether a host's records are this cluster's, under whichever name. */
+  boolean isOfCluster(PlanContext hosts, String host) {
+    ClusterRecord record = ClusterRecord.of(hosts.facts().getOrDefault(host, Facts.NONE));
+    return record == null
+        || record.name().equals(name)
+        || record.name().equals(formerName)
+        || otherNames.containsKey(host);
+  }
+
+  /**
+   * Records the selected components on the hosts of a plan, before it is applied.
+   *
+   * @param further other records by host, which are written in the same request
+   */
+  void write(ClusterPlan plan, List<Map<String, Resource>> further) {
     PlanContext hosts = plan.planContext();
     Set<String> selected = context.scope().selectedComponents();
     // A host that joins a renamed cluster gets the name that the others have.
@@ -213,7 +227,7 @@ final class ClusterRecords {
         named.add(host);
       }
     }
-    apply(changes);
+    apply(Stream.concat(Stream.of(changes), further.stream()).toList());
     named.forEach(
         host -> context.note(host, "", "the cluster " + formerName + " is now called " + name));
   }
@@ -225,6 +239,7 @@ final class ClusterRecords {
    */
   void release(IntendedChange.Removal removal, boolean keepsData) {
     Map<String, Resource> changes = new TreeMap<>();
+    List<Map<String, Resource>> all = new ArrayList<>();
     for (String host : removal.hosts()) {
       ClusterRecord old =
           ClusterRecord.of(removal.planContext().facts().getOrDefault(host, Facts.NONE));
@@ -247,40 +262,60 @@ final class ClusterRecords {
           && (!old.marks().isEmpty()
               || removal.components().containsAll(context.runInputs().components().keySet()))) {
         changes.put(host, new File.Reverted(ClusterRecord.PATH, old.file().content()));
+        all.addAll(deletions(removal.planContext(), host, List.of(InventoryHistory.PATH)));
       } else if (!marks.equals(old.marks())) {
         changes.put(host, new ClusterRecord(old.name(), old.address(), marks).file());
       }
     }
-    apply(changes);
+    all.add(changes);
+    apply(all);
+  }
+
+  /** Deletes the records that go with that of the cluster. The facts have all their lines. */
+  private static List<Map<String, Resource>> deletions(
+      PlanContext hosts, String host, List<String> paths) {
+    List<Map<String, Resource>> deletions = new ArrayList<>();
+    for (String path : paths) {
+      Facts.FileFact file = hosts.facts().getOrDefault(host, Facts.NONE).files().get(path + "#");
+      if (file != null) {
+        deletions.add(Map.of(host, new File.Reverted(path, file.content() + "\n")));
+      }
+    }
+    return deletions;
   }
 
   private static String component(String key) {
     return key.substring(0, key.lastIndexOf('.'));
   }
 
-  private void apply(Map<String, Resource> changes) {
+  private void apply(List<Map<String, Resource>> records) {
+    Map<String, List<Resource>> changes = new TreeMap<>();
+    for (Map<String, Resource> each : records) {
+      each.forEach(
+          (host, change) -> changes.computeIfAbsent(host, key -> new ArrayList<>()).add(change));
+    }
     List<Event.Failed> failures = Collections.synchronizedList(new ArrayList<>());
     HostExecutor executor = context.executor();
     List<CompletableFuture<Void>> ends = new ArrayList<>();
     changes.forEach(
-        (host, change) -> {
+        (host, own) -> {
           Session.ResourceListener listener =
               (index, drift, millis, error) -> {
                 if (error != null) {
                   failures.add(
                       new Refusal(
-                              ClusterRecord.PATH + " cannot be changed",
+                              own.get(index).id().replaceFirst("^(no )?file ", "")
+                                  + " cannot be changed",
                               error,
                               "Fix the cause, then run the command again.")
                           .failure(host));
                 }
               };
-          ends.add(
-              executor.start(() -> context.sessionPool().apply(host, List.of(change), listener)));
+          ends.add(executor.start(() -> context.sessionPool().apply(host, own, listener)));
         });
     HostExecutor.awaitAll(ends);
     if (!context.report(failures)) {
-      throw new RunAbortedException("the cluster's name cannot be recorded");
+      throw new RunAbortedException("the cluster's records cannot be written");
     }
   }
 }

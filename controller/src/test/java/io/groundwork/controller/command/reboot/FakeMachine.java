@@ -13,6 +13,7 @@ import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InventoryHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ public final class FakeMachine {
   }
 
   private void applied(Resource resource) {
-    if (resource.id().endsWith(ClusterRecord.PATH)) {
+    if (resource.id().endsWith(ClusterRecord.PATH)
+        || resource.id().endsWith(InventoryHistory.PATH)) {
       return;
     }
     if (resource instanceof File file) {

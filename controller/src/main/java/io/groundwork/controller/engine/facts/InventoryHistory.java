@@ -1,0 +1,146 @@
+package io.groundwork.controller.engine.facts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.secret.PluginSecrets;
+import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.report.RunInfo;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The record on a host of the inventories that were installed. The history of runs cannot serve for
+ * this: it lacks the runs that changed only other hosts, and restarts push installs out of it.
+ *
+ * @param entries oldest first, each inventory once
+ */
+public record InventoryHistory(List<Entry> entries) {
+
+  public static final String PATH = "/var/lib/groundwork/inventories";
+
+  /** Requests all lines, which may be too long for plain evidence. */
+  public static final String EVIDENCE = PATH + "#";
+
+  public static final InventoryHistory NONE = new InventoryHistory(List.of());
+
+  private static final int KEPT = 200;
+  private static final int LONGEST_OPERATOR = 100;
+  private static final String FORMAT = "format=1";
+  private static final Pattern LINE =
+      Pattern.compile("installed=([0-9]{1,9}) ([0-9a-f]{64}) ([0-9]{1,12}) (.*)");
+
+  /**
+   * The last time that an inventory became the installed one.
+   *
+   * @param number gives the order, because the operators' clocks may differ
+   * @param epochSecond when the run began
+   * @param operator user@controller
+   */
+  public record Entry(int number, String digest, long epochSecond, String operator) {}
+
+  /** Returns the digest of an inventory. No secret enters it, so none can be guessed from it. */
+  public static String digest(Inventory inventory) {
+    String text =
+        inventory
+            .content()
+            .text(
+                inventory.hosts().keySet(),
+                (key, value) -> !PluginSecrets.in(key, value).isEmpty());
+    return HexDigest.sha256(text.getBytes(UTF_8));
+  }
+
+  /** Returns the record in a host's facts; empty if it is damaged, or has a later format. */
+  public static Optional<InventoryHistory> of(Facts facts) {
+    FileFact file = facts.files().get(EVIDENCE);
+    if (file == null) {
+      return Optional.of(NONE);
+    }
+    List<String> lines = file.content().lines().filter(line -> !line.startsWith("#")).toList();
+    if (lines.indexOf(FORMAT) != 0) {
+      return Optional.empty();
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (String text : lines.subList(1, lines.size())) {
+      Matcher line = LINE.matcher(text);
+      if (!line.matches()) {
+        return Optional.empty();
+      }
+      entries.add(
+          new Entry(
+              Integer.parseInt(line.group(1)),
+              line.group(2),
+              Long.parseLong(line.group(3)),
+              line.group(4)));
+    }
+    return Optional.of(new InventoryHistory(List.copyOf(entries)));
+  }
+
+  /** Returns what this host and another one know together. */
+  public InventoryHistory and(InventoryHistory other) {
+    List<Entry> all = new ArrayList<>(entries);
+    all.addAll(other.entries);
+    all.sort(
+        Comparator.comparingInt(Entry::number)
+            .thenComparingLong(Entry::epochSecond)
+            .thenComparing(Entry::digest)
+            .reversed());
+    Set<String> seen = new HashSet<>();
+    List<Entry> latest = new ArrayList<>();
+    for (Entry each : all) {
+      if (latest.size() < KEPT && seen.add(each.digest())) {
+        latest.add(each);
+      }
+    }
+    Collections.reverse(latest);
+    return new InventoryHistory(List.copyOf(latest));
+  }
+
+  /** Checks whether the inventory with this digest was installed last. */
+  public boolean endsWith(String digest) {
+    return !entries.isEmpty() && entries.get(entries.size() - 1).digest().equals(digest);
+  }
+
+  /** Returns what was installed after an inventory; nothing if that never was. */
+  public List<Entry> after(String digest) {
+    return entries.stream().dropWhile(each -> !each.digest().equals(digest)).skip(1).toList();
+  }
+
+  /** Returns the history once a run has installed an inventory. */
+  public InventoryHistory with(String digest, RunInfo run) {
+    if (endsWith(digest)) {
+      return this;
+    }
+    int number = entries.isEmpty() ? 1 : entries.get(entries.size() - 1).number() + 1;
+    String operator = run.operator().replaceAll("[\\p{Cntrl}\\v]", "?");
+    Entry entry =
+        new Entry(
+            number,
+            digest,
+            run.startedAt().getEpochSecond(),
+            operator.substring(0, Math.min(LONGEST_OPERATOR, operator.length())));
+    return and(new InventoryHistory(List.of(entry)));
+  }
+
+  /** Returns the file with this record. */
+  public File file() {
+    StringBuilder text =
+        new StringBuilder("# Written by Groundwork: the inventories that were installed.\n");
+    text.append(FORMAT).append('\n');
+    for (Entry each : entries) {
+      text.append("installed=" + each.number() + " " + each.digest() + " " + each.epochSecond());
+      text.append(' ').append(each.operator()).append('\n');
+    }
+    return new File(PATH, text.toString(), "root", "root", "0600", false);
+  }
+}

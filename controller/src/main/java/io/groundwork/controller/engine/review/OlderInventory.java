@@ -1,0 +1,171 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.InventoryHistory;
+import io.groundwork.controller.engine.facts.InventoryHistory.Entry;
+import io.groundwork.controller.engine.plan.ChangeSummary;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Inventory;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes an inventory that was installed earlier and has been replaced since, and keeps the
+ * hosts' {@link InventoryHistory} up to date. It warns and never refuses, because going back may be
+ * intended.
+ */
+final class OlderInventory {
+
+  private static final String CHECK = "older-inventory";
+  private static final int SHOWN_CHANGES = 10;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final RunContext context;
+  private final ChangingCommand command;
+  private final Map<String, Optional<InventoryHistory>> byHost = new TreeMap<>();
+  private final InventoryHistory history;
+
+  /** The digest of the inventory that the command works towards: the file, less a leaving host. */
+  private final String wanted;
+
+  /** What was installed after the file. */
+  private final List<Entry> newer;
+
+  /**
+   * @param isOfCluster tells a host of this cluster from one that last served another
+   */
+  OlderInventory(
+      RunContext context,
+      ChangingCommand command,
+      PlanContext hosts,
+      Predicate<String> isOfCluster) {
+    this.context = context;
+    this.command = command;
+    hosts.facts().forEach((host, facts) -> byHost.put(host, InventoryHistory.of(facts)));
+    this.history =
+        byHost.entrySet().stream()
+            .filter(each -> isOfCluster.test(each.getKey()))
+            .flatMap(each -> each.getValue().stream())
+            .distinct()
+            .reduce(InventoryHistory.NONE, InventoryHistory::and);
+    Inventory file = context.runInputs().inventory();
+    this.wanted = InventoryHistory.digest(hosts.inventory());
+    boolean isWhole = file.hosts().size() == hosts.inventory().hosts().size();
+    this.newer =
+        history.endsWith(wanted)
+            ? List.of()
+            : history.after(isWhole ? wanted : InventoryHistory.digest(file));
+  }
+
+  /**
+   * Returns the warnings.
+   *
+   * @param change null if the run is refused before it has a plan
+   */
+  List<Finding> findings(@Nullable IntendedChange change) {
+    List<Finding> findings = new ArrayList<>();
+    byHost.forEach(
+        (host, own) -> {
+          if (own.isEmpty()) {
+            findings.add(
+                Finding.warning(
+                    host,
+                    CHECK,
+                    InventoryHistory.PATH + " cannot be read",
+                    "it is damaged, or a later version of Groundwork wrote it",
+                    "Use the version that wrote it. If it is damaged, delete it: install writes it again."));
+          }
+        });
+    if (!newer.isEmpty()) {
+      findings.add(
+          Finding.warning(
+              null,
+              CHECK,
+              "this inventory is older than the cluster: " + replacement(),
+              effect(change),
+              "Get the newer inventory. To go back on purpose, run install with this one, without --limit and --only."));
+    }
+    return findings;
+  }
+
+  private String replacement() {
+    Entry last = newer.get(newer.size() - 1);
+    List<String> others =
+        newer.subList(0, newer.size() - 1).stream().map(Entry::operator).distinct().toList();
+    return last.operator()
+        + " installed a newer one on "
+        + TIME.format(Instant.ofEpochSecond(last.epochSecond()))
+        + (others.isEmpty()
+            ? ""
+            : ", after " + (newer.size() - 1) + " more by " + Format.shortList(others));
+  }
+
+  private String effect(@Nullable IntendedChange change) {
+
+    if (!command.appliesInventory()) {
+      return "this command takes no edit back, but it acts on the hosts and settings of the older file";
+    }
+    if (change == null) {
+      return "this may be why the run is refused";
+    }
+    List<String> changes = ChangeSummary.of(change.plan());
+    if (changes.isEmpty()) {
+      return "this run takes nothing back";
+    }
+    int more = changes.size() - SHOWN_CHANGES;
+    return "this run takes back: "
+        + String.join("; ", changes.subList(0, Math.min(SHOWN_CHANGES, changes.size())))
+        + (more > 0 ? "; and " + more + " more, which 'groundwork plan --diff' shows" : "");
+  }
+
+  /** Returns the sentence for the question, if the inventory is an older one. */
+  List<String> question() {
+    return newer.isEmpty()
+        ? List.of()
+        : List.of("This inventory is older than the cluster: " + replacement() + ".");
+  }
+
+  /**
+   * Returns the records that differ on the hosts of a plan, once it counts as installed. An older
+   * inventory does so only by a complete install: otherwise the next run would take the rest back
+   * without a warning.
+   */
+  Map<String, Resource> records(ClusterPlan plan) {
+    InventoryHistory next =
+        newer.isEmpty() || isCompleteInstall(plan)
+            ? history.with(wanted, context.runInputs().runInfo())
+            : history;
+    Resource file = next.file();
+    Map<String, Resource> changes = new TreeMap<>();
+    for (String host : plan.itemsByHost().keySet()) {
+      if (byHost
+          .getOrDefault(host, Optional.empty())
+          .filter(own -> !own.equals(next))
+          .isPresent()) {
+        changes.put(host, file);
+      }
+    }
+    return changes;
+  }
+
+  private boolean isCompleteInstall(ClusterPlan plan) {
+    return command == ChangingCommand.INSTALL
+        && plan.planContext().unreachable().isEmpty()
+        && context.changeableHosts().containsAll(byHost.keySet())
+        && context.selectedComponents().containsAll(context.runInputs().components().keySet());
+  }
+}

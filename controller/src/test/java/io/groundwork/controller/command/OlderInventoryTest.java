@@ -1,0 +1,195 @@
+package io.groundwork.controller.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InventoryHistory;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each run has a scenario of its own. Only the hosts' records of inventories last. */
+@Timeout(30)
+class OlderInventoryTest {
+
+  private static final String FIRST = "a.test";
+  private static final String SECOND = "10.0.0.1";
+
+  private final Map<String, String> records = new ConcurrentHashMap<>();
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
+
+  /** Returns the hosts with an inventory that gives the host a this address. */
+  private ReviewScenario with(String address) {
+    ReviewScenario hosts = new ReviewScenario();
+    hosts.run.edits.put("/hosts/a/address", address);
+    written.clear();
+    records.forEach((host, text) -> hosts.node(host).facts.file(InventoryHistory.EVIDENCE, text));
+    hosts.run.nodes.forEach(
+        (host, node) ->
+            node.onApplied =
+                node.onApplied.andThen(
+                    resource -> {
+                      if (resource instanceof File file
+                          && file.path().equals(InventoryHistory.PATH)) {
+                        records.put(host, file.content().strip());
+                        written.add(host);
+                      } else if (resource instanceof File.Reverted gone
+                          && gone.path().equals(InventoryHistory.PATH)) {
+                        records.remove(
+                            host, gone.content().substring(0, gone.content().length() - 1));
+                      }
+                    }));
+    return hosts;
+  }
+
+  private static List<Finding> warnings(ReviewScenario hosts, ChangingCommand command) {
+    hosts.run(command);
+    return hosts.run.events(Finding.class).stream()
+        .filter(each -> each.check().equals("older-inventory"))
+        .toList();
+  }
+
+  private List<Finding> install(String address) {
+    return warnings(with(address), ChangingCommand.INSTALL);
+  }
+
+  private void installBoth() {
+    assertThat(install(FIRST)).isEmpty();
+    assertThat(install(SECOND)).isEmpty();
+  }
+
+  @Test
+  void aSecondRunWritesNothing() {
+    installBoth();
+    assertThat(written).containsExactlyInAnyOrder("a", "b", "c");
+
+    assertThat(install(SECOND)).isEmpty();
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void theWarningNamesWhoWhenAndWhatAndTheRunGoesOn() {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+
+    Finding warning = warnings(hosts, ChangingCommand.INSTALL).get(0);
+
+    assertThat(warning.level()).isEqualTo(Level.WARNING);
+    assertThat(warning.seen()).endsWith("ann@desk installed a newer one on 2026-05-04 12:00 UTC");
+    assertThat(warning.why()).startsWith("this run takes back: file /etc/notes (color) on a, b, c");
+    assertThat(hosts.questions).singleElement().asString().contains("older than the cluster");
+    assertThat(hosts.run.exit()).isZero();
+    assertThat(hosts.changes()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(ChangingCommand.class)
+  void everyChangingCommandWarns(ChangingCommand command) {
+    installBoth();
+
+    assertThat(warnings(with(FIRST), command)).hasSize(1);
+  }
+
+  @Test
+  void aPlanWarnsAndRecordsNothing() {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+    hosts.dryRun = true;
+
+    assertThat(warnings(hosts, ChangingCommand.INSTALL)).hasSize(1);
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void aRefusedRunWarnsToo() {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+    hosts.keeper.editFindings.add(Finding.error(null, "edit", "refused", "", ""));
+
+    assertThat(warnings(hosts, ChangingCommand.INSTALL))
+        .extracting(Finding::why)
+        .containsExactly("this may be why the run is refused");
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void afterGoingBackTheOtherFileIsTheOlderOne() {
+    installBoth();
+    assertThat(install(FIRST)).hasSize(1);
+
+    assertThat(install(FIRST)).isEmpty();
+    assertThat(install(SECOND)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void goingBackInPartKeepsTheWarningForTheRest(boolean byHost) {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+    hosts.run.limit = byHost ? List.of("a") : List.of();
+    hosts.run.only = byHost ? List.of() : List.of("runtime");
+    assertThat(warnings(hosts, ChangingCommand.INSTALL)).hasSize(1);
+
+    assertThat(install(FIRST)).hasSize(1);
+  }
+
+  @Test
+  void oneHostThatHasSeenTheNewerFileIsEnough() {
+    assertThat(install(FIRST)).isEmpty();
+    ReviewScenario hosts = with(SECOND);
+    hosts.run.limit = List.of("b");
+    hosts.run(ChangingCommand.INSTALL);
+    assertThat(written).containsExactly("b");
+
+    assertThat(install(FIRST)).hasSize(1);
+  }
+
+  @Test
+  void aFileThatStillListsARemovedHostIsOlderExceptForThatRemoval() {
+    assertThat(install(FIRST)).isEmpty();
+    assertThat(warnings(with(FIRST), ChangingCommand.REMOVE_DEAD_HOST)).isEmpty();
+
+    assertThat(warnings(with(FIRST), ChangingCommand.REMOVE_DEAD_HOST)).isEmpty();
+    assertThat(install(FIRST)).hasSize(1);
+  }
+
+  @Test
+  void whatAHostRemembersOfAnotherClusterDoesNotCount() {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+    hosts.record("prod", Map.of("keeper.kept", List.of("/elsewhere")));
+
+    assertThat(warnings(hosts, ChangingCommand.INSTALL)).isEmpty();
+  }
+
+  @Test
+  void theRecordGoesWithTheData() {
+    installBoth();
+    ReviewScenario hosts = with(SECOND);
+    hosts.record("test", Map.of("keeper." + ClusterRecord.DIRECTORIES, List.of("/data/keeper")));
+    hosts.deletesData = true;
+
+    hosts.run(ChangingCommand.RESET);
+
+    assertThat(records).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"format=2", "format=1\ninstalled=rubbish", ""})
+  void aRecordThatCannotBeReadIsNamedAndKept(String text) {
+    records.put("a", text);
+
+    assertThat(install(FIRST)).extracting(Finding::host).containsExactly("a");
+    assertThat(written).containsExactlyInAnyOrder("b", "c");
+  }
+}

@@ -1,0 +1,86 @@
+package io.groundwork.inventory.tree;
+
+import io.groundwork.inventory.tree.YamlNode.YamlList;
+import io.groundwork.inventory.tree.YamlNode.YamlMap;
+import io.groundwork.inventory.tree.YamlNode.YamlScalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * What an inventory says about its cluster, in a form that comments, order, quotes, ranges and the
+ * split into files do not change. It is no record, so that no message can print its secrets.
+ */
+public final class InventoryContent {
+
+  /** The content of an inventory that was not read from a file. */
+  public static final InventoryContent NONE =
+      new InventoryContent(YamlMap.empty(SourceLocation.START));
+
+  private final YamlMap top;
+
+  /**
+   * @param top with its variables filled in, and with plain hosts that have their groups' settings
+   */
+  public InventoryContent(YamlMap top) {
+    this.top = top;
+  }
+
+  /**
+   * Returns the content as one text, without secrets and without the operator's way to log in.
+   * Hosts store digests of it, so the text of a given inventory must never change.
+   *
+   * @param hosts those to include
+   * @param isSecret tells by its key and its text whether a value in the file is a secret
+   */
+  public String text(Set<String> hosts, BiPredicate<String, String> isSecret) {
+    List<String> parts = new ArrayList<>();
+    for (String key : List.of("cluster", "components")) {
+      YamlMap.Entry entry = top.entry(key);
+      parts.add(entry == null ? "" : text(key, entry.value(), isSecret));
+    }
+    YamlMap.Entry all = top.entry("hosts");
+    if (all != null && all.value() instanceof YamlMap map) {
+      YamlMap described =
+          map.withValues(
+              (name, block) ->
+                  block instanceof YamlMap own ? own.without("ssh").without("sudo") : block);
+      parts.add(text(described, hosts, isSecret));
+    }
+    return String.join("\n", parts);
+  }
+
+  private static String text(String key, YamlNode node, BiPredicate<String, String> isSecret) {
+    if (node instanceof YamlMap map) {
+      return text(map, map.entries().keySet(), isSecret);
+    }
+    if (node instanceof YamlList list) {
+      List<String> items =
+          list.items().stream().map(item -> text(key, item, isSecret)).sorted().toList();
+      return items.size() == 1 ? items.get(0) : "[" + String.join(",", items) + "]";
+    }
+    if (node instanceof YamlScalar scalar && scalar.kind() != YamlScalar.Kind.NULL) {
+      boolean isHidden = scalar.isInterpolated() || isSecret.test(key, scalar.text());
+      return isHidden ? "*" : withLength(scalar.text());
+    }
+    return "~";
+  }
+
+  private static String text(YamlMap map, Set<String> keys, BiPredicate<String, String> isSecret) {
+    List<String> entries = new ArrayList<>();
+    map.entries()
+        .forEach(
+            (key, entry) -> {
+              if (keys.contains(key)) {
+                entries.add(withLength(key) + "=" + text(key, entry.value(), isSecret));
+              }
+            });
+    entries.sort(null);
+    return "{" + String.join(",", entries) + "}";
+  }
+
+  private static String withLength(String text) {
+    return text.length() + ":" + text;
+  }
+}
