@@ -2,7 +2,6 @@ package io.groundwork.controller.runtime;
 
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -164,7 +164,7 @@ final class RuntimeImage {
 
   /** Runs the tools of a JDK to build a runtime. */
   static final class JdkTools {
-    private static final long LIMIT_SECONDS = 300;
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int TAIL = 2000;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -183,18 +183,36 @@ final class RuntimeImage {
      * @throws RuntimeBuildException if it fails
      */
     static String run(Path directory, List<String> command) throws IOException {
+      return run(directory, command, LIMIT);
+    }
+
+    static String run(Path directory, List<String> command, Duration limit) throws IOException {
+      // Reading a pipe would last as long as the program, whatever the limit.
+      Path output = Files.createTempFile("groundwork-jdk-tool", ".log");
+      try {
+        return run(new ProcessBuilder(command).directory(directory.toFile()), output, limit);
+      } finally {
+        Files.delete(output);
+      }
+    }
+
+    private static String run(ProcessBuilder builder, Path output, Duration limit)
+        throws IOException {
       Process process =
-          new ProcessBuilder(command)
-              .directory(directory.toFile())
+          builder
               .redirectErrorStream(true)
-              .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+              .redirectOutput(output.toFile())
+              .redirectInput(Path.of("/dev/null").toFile())
               .start();
       RUNNING.add(process);
-      try (InputStream out = process.getInputStream()) {
-        String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-        if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+      try {
+        boolean hasEnded = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+        String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+        if (!hasEnded || process.exitValue() != 0) {
           throw new RuntimeBuildException(
-              command.get(0) + " failed: " + text.substring(Math.max(0, text.length() - TAIL)),
+              builder.command().get(0)
+                  + (hasEnded ? " failed: " : " has not ended within " + limit.toSeconds() + " s: ")
+                  + text.substring(Math.max(0, text.length() - TAIL)),
               "Check that the JDK is complete, and that the disk of the cache is not full.");
         }
         return text;
