@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineFactoryTest {
   private final PrintStream out = System.out;
@@ -101,6 +103,19 @@ class CommandLineFactoryTest {
     assertThat(run("facts", "-i", file.toString(), "--output", "json")).isEqualTo(5);
     assertThat(output())
         .contains("the secret sudo cannot be read: sh has ended with exit code 2: sealed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9098", "https://login.example.com/realms/prod"})
+  void validateAcceptsASecretWhoseFormItCannotCheck(String value) throws IOException {
+    String example = Files.readString(Path.of("../inventory/examples/company-logins.yaml"));
+    assertThat(example).contains(value);
+    Path file =
+        Files.writeString(
+            directory.resolve("hosts.yaml"),
+            example.replace(value, "'${secret:a}'") + "secrets: {a: [echo, a]}\n");
+
+    assertThat(run("validate", "-i", file.toString())).as(output()).isZero();
   }
 
   @Test

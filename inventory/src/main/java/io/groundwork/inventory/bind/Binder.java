@@ -83,6 +83,9 @@ public final class Binder {
       if (entry != null && !absent(entry.value())) {
         value = value(settingField.settingType(), settingField, entry.value(), settingField.key());
         isValid &= value != null;
+        if (value == null && settingField.required()) {
+          problems.leftOut(entry.value().location());
+        }
       } else if (settingField.required()
           && requireAll
           && !UnknownKeys.isMisspelled(settingField.key(), map, UnknownKeys.keys(recordType))) {

@@ -57,7 +57,7 @@ final class LocatedProblems implements Problems {
   @Override
   public void error(String message, @Nullable String hint, String... place) {
     for (SourceLocation each : newPlaces(place)) {
-      problems.error(each, message, hint);
+      problems.errorAcross(each, message, hint);
     }
   }
 

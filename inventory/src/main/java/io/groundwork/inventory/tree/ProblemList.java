@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemList {
   private static final Pattern NAME = Pattern.compile("[\\w-]++(\\.[\\w-]++)*+");
   private static final String PLACEHOLDER = "unread-secret-";
+  private static final String UNREAD = " (checked without reading the secret)";
 
   private final Path file;
   private final List<Found> problems = new ArrayList<>();
@@ -36,6 +37,7 @@ public final class ProblemList {
   private final Set<SourceLocation> unread = new HashSet<>();
 
   private boolean failed;
+  private boolean isIncomplete;
 
   /**
    * @param written where the text stands that has the problem; for an alias, at its anchor
@@ -62,8 +64,30 @@ public final class ProblemList {
    * because the real value may be right.
    */
   public void filled(SourceLocation location, String value) {
-    if (value.contains(PLACEHOLDER)) {
+    if (hasPlaceholder(value)) {
       unread.add(key(location));
+    }
+  }
+
+  /** Checks whether a value stands for a secret that is not read. */
+  public static boolean hasPlaceholder(String value) {
+    return value.contains(PLACEHOLDER);
+  }
+
+  /** Notes that a block was left out, because its required value at this place is not usable. */
+  public void leftOut(SourceLocation location) {
+    isIncomplete |= unread.contains(key(location));
+  }
+
+  /**
+   * Adds an error from a check across settings. It is only a warning if a block is missing for want
+   * of a secret, because that block may be what the check asks for.
+   */
+  public void errorAcross(SourceLocation location, String message, @Nullable String hint) {
+    if (isIncomplete) {
+      warning(location, message + UNREAD, hint);
+    } else {
+      error(location, message, hint);
     }
   }
 
@@ -79,7 +103,7 @@ public final class ProblemList {
       return;
     }
     if (unread.contains(key(location))) {
-      warning(location, message + " (checked without reading the secret)", hint);
+      warning(location, message + UNREAD, hint);
       return;
     }
     failed = true;

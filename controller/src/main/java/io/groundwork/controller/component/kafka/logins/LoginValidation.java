@@ -19,6 +19,7 @@ import io.groundwork.controller.component.shared.setting.SettingProblems.Violati
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.tree.ProblemList;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -208,6 +209,9 @@ public final class LoginValidation {
   }
 
   private static boolean isAddress(String text) {
+    if (ProblemList.hasPlaceholder(text)) {
+      return true;
+    }
     try {
       URI address = new URI(text);
       return text.matches("https?://.*")
@@ -265,6 +269,8 @@ public final class LoginValidation {
             "add one to kafka.listeners, such as {port: 9098, login: " + login + "}");
       } else if (listeners(host) != null) {
         return null;
+      } else if (user.subject() != null && ProblemList.hasPlaceholder(user.subject())) {
+        continue;
       }
       String outside;
       try {
