@@ -47,6 +47,8 @@ class RemoveDeadHostFromClusterTest {
   private final List<PartitionMove> moved = Collections.synchronizedList(new ArrayList<>());
   private PlanContextBuilder cluster = PlanContextBuilder.nodes(0);
   private RunScenario scenario = new RunScenario(cluster);
+  private final List<ReplicaQuery.SetOwnThrottles> throttles =
+      Collections.synchronizedList(new ArrayList<>());
   private String deadAddress = "";
   private Runnable onThrottle = () -> {};
 
@@ -183,6 +185,24 @@ class RemoveDeadHostFromClusterTest {
     assertThat(scenario.exit()).isZero();
     assertThat(notes())
         .anyMatch(note -> note.startsWith("waiting for partitions that are already"));
+  }
+
+  @Test
+  void aDeclinedRebalanceLeavesNoThrottle() {
+    createCluster(5);
+    cluster.remove("/hosts/node5");
+    scenario = new RunScenario(cluster);
+    scenario.nodes.values().forEach(node -> node.answers = this::answer);
+    interruptedMove(4);
+    List.of("u", "v", "w").forEach(topic -> partition(topic, List.of(1, 2), List.of(1, 2)));
+    HostStates unused =
+        scenario.run(
+            new RebalanceOperation(
+                new RebalanceOptions(1 << 20, Measure.replicas, false, question -> false)));
+
+    assertThat(failures()).singleElement().asString().contains("not confirmed");
+    assertThat(throttles.get(0).moves()).isNotEmpty();
+    assertThat(throttles.get(throttles.size() - 1).moves()).isEmpty();
   }
 
   /** Adds a replica on its way to broker 3. It arrives once the run has set its throttle. */
@@ -335,7 +355,8 @@ class RemoveDeadHostFromClusterTest {
       List<Integer> brokers = IntStream.range(1, cluster.hosts().size()).boxed().toList();
       return new Answer.Layout(brokers, List.copyOf(partitions.values()));
     }
-    if (query instanceof ReplicaQuery.SetOwnThrottles) {
+    if (query instanceof ReplicaQuery.SetOwnThrottles set) {
+      throttles.add(set);
       onThrottle.run();
       onThrottle = () -> {};
     }

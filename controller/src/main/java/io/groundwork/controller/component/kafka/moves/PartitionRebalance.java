@@ -74,7 +74,7 @@ public final class PartitionRebalance {
               + underWay.size()
               + "; the plan counts them in both");
     } else if (!underWay.isEmpty()) {
-      partitionReassignment.awaitMoves(underWay);
+      finish(underWay);
       layout = partitionReassignment.layout();
       disks = disks();
     }
@@ -207,7 +207,7 @@ public final class PartitionRebalance {
               + underWay.size()
               + "; the plan assumes that these moves are complete");
     } else if (!underWay.isEmpty()) {
-      partitionReassignment.awaitMoves(underWay);
+      finish(underWay);
       layout = partitionReassignment.layout();
     }
     if (!dryRun) {
@@ -215,6 +215,12 @@ public final class PartitionRebalance {
       context.requireOpenNow(reassignmentGates.healthGates());
     }
     return layout;
+  }
+
+  /** Removes the throttles at once, because the user may decline the plan that follows. */
+  private void finish(List<PlannedMove> underWay) {
+    partitionReassignment.awaitMoves(underWay);
+    partitionReassignment.unthrottle();
   }
 
   private void refuseUnknownBrokers(Answer.Layout layout) {
