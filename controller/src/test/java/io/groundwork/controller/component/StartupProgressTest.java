@@ -66,6 +66,15 @@ class StartupProgressTest {
   }
 
   @Test
+  void theMetadataLogDoesNotMakeACleanStartARecovery() {
+    assertThat(
+            broker(
+                "INFO [LogLoader partition=__cluster_metadata-0, dir=/data] Recovering unflushed segment 0. 0 recovered for __cluster_metadata-0. (LogLoader)",
+                "INFO Completed load of Log(...) in 2ms (5/51 completed in /data) (L)"))
+        .isEqualTo("loading logs, 5 of 51 in /data");
+  }
+
+  @Test
   void otherLogLinesReportNoProgress() {
     assertThat(broker("INFO KafkaConfig values:", "\tlog.dirs = /data", "")).isEmpty();
     assertThat(member("INFO Reading configuration from: /etc/zookeeper/zoo.cfg")).isEmpty();

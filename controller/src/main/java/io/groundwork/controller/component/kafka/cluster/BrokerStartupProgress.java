@@ -29,6 +29,9 @@ public record BrokerStartupProgress(Broker broker) implements StartupProgress {
   private static final Pattern RECOVERS =
       Pattern.compile("Recovering unflushed segment|Attempting recovery for all logs");
 
+  /** Kafka recovers its metadata log at every start, also after a clean stop. */
+  private static final Pattern METADATA_LINE = Pattern.compile("(?m)^.*__cluster_metadata-0.*$");
+
   /** Enough for many terabytes at the speed of a disk. */
   @Override
   public Duration maxDuration() {
@@ -36,7 +39,8 @@ public record BrokerStartupProgress(Broker broker) implements StartupProgress {
   }
 
   @Override
-  public String describeProgress(String words) {
+  public String describeProgress(String output) {
+    String words = METADATA_LINE.matcher(output).replaceAll("");
     Map<String, String> done = new TreeMap<>();
     Matcher loaded = LOADED.matcher(words);
     while (loaded.find()) {
