@@ -78,7 +78,7 @@ final class KeptConnection {
   private void keep() {
     Duration pause = pace.refresh();
     do {
-      try (Session session = connector.open(host)) {
+      try (Session session = executor.runWithHostLimit(() -> connector.open(host))) {
         open = session;
         pause = Duration.ZERO;
         watch(session);
