@@ -62,10 +62,16 @@ class MembersWithoutDataTest {
   }
 
   @Test
-  void startAndRestartRefuseAsWell() {
+  void startRefusesAsWell() {
     scenario.run(new StartCommand());
+
     assertRefused();
+  }
+
+  @Test
+  void restartRefusesAsWell() {
     scenario.run(new RestartCommand());
+
     assertRefused();
   }
 
