@@ -106,6 +106,7 @@ class ReviewPairsTest {
       case MEMBERS -> refusedIn(keeper.memberFindings);
       case STAGES -> after(this::addStage, "takes several steps");
       case REMOVAL -> after(() -> keeper.revertBlockedBy.put("c", "it is in use"), "it is in use");
+      case DEPENDANTS -> refusedIn(keeper.dependantFindings);
       case TAKEOVERS ->
           after(
               () -> {

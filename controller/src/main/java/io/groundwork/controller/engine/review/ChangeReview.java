@@ -37,6 +37,7 @@ public final class ChangeReview {
   private final Set<String> identified = new HashSet<>();
   private final Set<Finding> warned = new HashSet<>();
   private final Set<String> losses = new LinkedHashSet<>();
+  private final Set<String> outages = new LinkedHashSet<>();
   private @Nullable IntendedChange passed;
   private @Nullable OlderInventory older;
 
@@ -92,6 +93,7 @@ public final class ChangeReview {
   public <C extends IntendedChange> C show(PlanContext hosts, Function<PlanContext, C> planner) {
     passed = null;
     losses.clear();
+    outages.clear();
     identify(hosts);
 
     C change;
@@ -154,6 +156,7 @@ public final class ChangeReview {
     OlderInventory history = Objects.requireNonNull(older);
     sentences.addAll(history.question());
     sentences.addAll(losses);
+    sentences.addAll(outages);
     sentences.addAll(question);
     if (!sentences.isEmpty()) {
       UserConsent.ask(context, consent, String.join(" ", sentences));
@@ -193,6 +196,7 @@ public final class ChangeReview {
     if (check.round == Round.PLAN
         && change.isEmpty()
         && change.removal() == null
+        && change.outage() == null
         && !change.deletesData()) {
       return List.of();
     }
@@ -213,6 +217,7 @@ public final class ChangeReview {
       case MEMBERS -> components.members(hosts);
       case STAGES -> new PendingStages(own, hosts).refusals();
       case REMOVAL -> components.removal(change);
+      case DEPENDANTS -> new StorageDependants(context).check(change, outages);
       case TAKEOVERS -> PendingTakeovers.check(own, plan);
       case DATA -> change.membersWithoutData(context.sessionPool());
       case FILES -> ChangedFiles.findings(change.inventoryPlan());

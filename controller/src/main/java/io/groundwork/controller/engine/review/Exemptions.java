@@ -89,6 +89,20 @@ public final class Exemptions {
               List.of(TAKEOVERS),
               "only install takes a member over"),
           new Exemption(
+              List.of(
+                  INSTALL,
+                  RESTART,
+                  START,
+                  REBALANCE,
+                  REMOVE_TOPIC,
+                  REMOVE_CONNECTOR,
+                  REMOVE_MIRROR,
+                  RESTART_CONNECTOR,
+                  FAILOVER,
+                  REBUILD),
+              List.of(ReviewCheck.DEPENDANTS),
+              "it takes no host and no storage out of service"),
+          new Exemption(
               List.of(RESTART, START, REBOOT),
               List.of(EDITS, MEMBERS, STAGES, NEEDED_COMPONENTS, CONDITIONS),
               "it applies no edit, and is refused if a service's files have one"),

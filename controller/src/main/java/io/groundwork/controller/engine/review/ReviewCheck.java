@@ -24,6 +24,8 @@ public enum ReviewCheck {
 
   /** Nothing depends on what is uninstalled. */
   REMOVAL(Round.PLAN),
+  /** No pod that stays loses its volume, and the question names who else loses storage. */
+  DEPENDANTS(Round.PLAN),
   /** The nodes can carry out their take-overs. */
   TAKEOVERS(Round.PLAN),
   /** No member starts without the data that the others rely on. */
