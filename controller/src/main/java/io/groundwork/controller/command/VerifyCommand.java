@@ -49,8 +49,7 @@ public final class VerifyCommand extends HostCommand {
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.VERIFY);
     ComponentChecks checks = new ComponentChecks(context);
     checks.reportMachines(all);
-    context.report(checks.edits(all));
-    context.report(checks.members(all));
+    checks.reportClusters(all);
     preflight.reportVulnerabilities(all);
     Function<PlanContext, ClusterPlan> planner =
         hosts -> new PendingStages(context, hosts).planWithPreview();

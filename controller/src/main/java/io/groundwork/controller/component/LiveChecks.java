@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,18 @@ public interface LiveChecks {
    */
   default void checkChanges(
       Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {}
+
+  /**
+   * Refuses changes that would break the services of other components, also of those that the
+   * inventory or the run leaves out. Runs together with {@link #checkChanges}.
+   *
+   * @param isInRun whether the run applies a component, given first, on a host
+   */
+  default void checkDependants(
+      Map<Resource, Drift> drifted,
+      BiPredicate<String, String> isInRun,
+      NodeQueries nodeQueries,
+      Findings findings) {}
 
   /**
    * Checks that the service on a host would start, before anything is changed.

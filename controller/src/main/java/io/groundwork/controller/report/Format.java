@@ -82,6 +82,11 @@ public final class Format {
         : String.join(", ", all.subList(0, SHORT_LIST)) + " ... (" + all.size() + ")";
   }
 
+  /** Quotes a word of a command that the user may copy into a shell, if it needs quotes. */
+  public static String shellWord(String word) {
+    return word.matches("[\\w./@:+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
   /** Formats the differences in brackets; empty if there are none. */
   static String drift(List<Difference> drift) {
     if (drift.isEmpty()) {

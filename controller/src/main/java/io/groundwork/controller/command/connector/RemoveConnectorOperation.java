@@ -65,7 +65,9 @@ public record RemoveConnectorOperation(String name, boolean dryRun, UserConsent 
       lookup.note("the cluster has no connector " + name);
     } else {
       lookup.note("connector " + name + ": " + state.describe());
-      removal.leftovers(state).forEach(line -> lookup.note("stays behind: " + line));
+      removal
+          .leftovers(cluster.byName(), planContext.inventory())
+          .forEach(line -> lookup.note("stays behind: " + line));
     }
     lookup.listed().ifPresent(listed -> context.report(comeback()));
     ClusterPlan files = new Planner(context).plan(new PhaseList(List.of(secrets)), planContext);

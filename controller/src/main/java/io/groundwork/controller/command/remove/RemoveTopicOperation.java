@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicContents;
 import io.groundwork.agent.query.TopicState;
@@ -8,7 +9,7 @@ import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.kafka.topics.TopicRemoval;
@@ -24,10 +25,10 @@ import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.report.Refusal;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.bind.DidYouMean;
 import java.io.IOException;
@@ -62,12 +63,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       throw invalid(
           "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
     }
-    for (KafkaClientComponent client : KafkaClientComponent.all(planContext.inventory())) {
-      Refusal refusal = client.deletionBlockedBy(planContext, topic, context.sessionPool());
-      if (refusal != null) {
-        throw context.refuse(refusal.failure(null));
-      }
-    }
+    requireNoOwner(context, KafkaOwnership.known(planContext));
     Brokers brokers =
         Brokers.of(planContext)
             .filter(ClusterTopics::canBeRead)
@@ -77,6 +73,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       TopicReader reader = ClusterTopics.reader(brokers, context.sessionPool());
       TopicAnswer.Topics topics = reader.locate(List.of(topic));
       if (topics.byName().containsKey(topic)) {
+        requireNoUnlistedOwner(context, planContext, brokers);
         remove(context, review, brokers, reader);
       } else {
         reportMissing(context, topics.others());
@@ -100,6 +97,36 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       throw invalid(
           "Kafka keeps the state of its clients in this topic",
           "Give the name of one of your own topics.");
+    }
+  }
+
+  private void requireNoOwner(RunContext context, KafkaOwnership owned) {
+    KafkaOwnership.Topic own = owned.topic(topic).orElse(null);
+    if (own != null) {
+      throw refuse(context, own.use(), own.owner().release());
+    }
+  }
+
+  /** Deleting a topic may be what frees a full disk, so only an internal one needs the answer. */
+  private void requireNoUnlistedOwner(
+      RunContext context, PlanContext planContext, Brokers brokers) {
+    try {
+      requireNoOwner(context, KafkaOwnership.read(planContext, brokers, context.sessionPool()));
+    } catch (IOException e) {
+      String unknown = "it is unknown whether a connector or mirror needs " + topic;
+      if (MirrorSelection.isExcluded(topic)) {
+        throw refuse(
+            context,
+            unknown + ": " + e.getMessage(),
+            "Check the brokers with 'groundwork status', then run the command again.");
+      }
+      context.report(
+          Finding.warning(
+              null,
+              "owners-unknown",
+              unknown,
+              String.valueOf(e.getMessage()),
+              "Make sure that none does."));
     }
   }
 

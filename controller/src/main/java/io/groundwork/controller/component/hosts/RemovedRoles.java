@@ -5,12 +5,13 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Names members that Groundwork has started and that still run, although their host no longer has
@@ -22,10 +23,14 @@ final class RemovedRoles {
 
   /** Returns the paths on every host whose state is needed. */
   static List<String> evidence() {
-    return Stream.concat(
-            MemberComponent.NAMES.stream().map(role -> ServiceStartRecord.path(unit(role))),
-            FormerEnsemble.evidence().stream())
-        .toList();
+    List<String> paths = new ArrayList<>(FormerEnsemble.evidence());
+    for (MemberComponent each : MemberComponent.ALL) {
+      paths.add(ServiceStartRecord.path(unit(each.schema().name())));
+      if (each instanceof KafkaClientComponent client) {
+        paths.addAll(client.evidence());
+      }
+    }
+    return paths;
   }
 
   static void check(PlanContext planContext, Findings findings) {

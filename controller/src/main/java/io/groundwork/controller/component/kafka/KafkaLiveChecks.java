@@ -25,6 +25,7 @@ import io.groundwork.controller.component.kafka.controller.VoterEdits;
 import io.groundwork.controller.component.kafka.logins.StartedLogins;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
+import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.component.kafka.process.PropertyClasses;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +100,20 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
       LibrdkafkaConfig.warnOfNewPasswords(planContext.inventory(), drifted, findings);
     }
+  }
+
+  @Override
+  public void checkDependants(
+      Map<Resource, Drift> drifted,
+      BiPredicate<String, String> isInRun,
+      NodeQueries nodeQueries,
+      Findings findings) {
+    boolean appliesEdits = HandBackValues.handBack(drifted).isEmpty();
+    Brokers.of(planContext)
+        .filter(brokers -> component.equals(Broker.NAME) && appliesEdits)
+        .ifPresent(
+            brokers ->
+                new OwnershipGuard(planContext, brokers).review(isInRun, nodeQueries, findings));
   }
 
   /** The members get the files of the former installation, whatever the inventory says. */

@@ -10,7 +10,6 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorHealth;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorReview;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
-import io.groundwork.controller.component.kafkaconnect.connectors.UnlistedConnectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
@@ -30,7 +29,7 @@ record ConnectLiveChecks(
 
   @Override
   public void checkEdits(NodeQueries nodeQueries, Findings findings) {
-    new UnlistedConnectors(workers, wanted).check(planContext.inventory(), nodeQueries, findings);
+    new ConnectorGuard(planContext, workers, wanted).review(nodeQueries, findings);
     mirrors().forEach(mirror -> new MirrorEdits(mirror, nodeQueries, findings).check());
   }
 

@@ -20,11 +20,12 @@ import io.groundwork.controller.component.kafka.KafkaTransitions;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
+import io.groundwork.controller.component.kafkaconnect.cluster.InstalledWorker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
-import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValidation;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
@@ -36,7 +37,6 @@ import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorConnectors;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorValidation;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginSet;
-import io.groundwork.controller.component.kafkaconnect.worker.UnlistedWorkers;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerPhases;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerRecovery;
@@ -45,15 +45,14 @@ import io.groundwork.controller.component.metrics.InventoryAlerts;
 import io.groundwork.controller.component.metrics.InventoryAlerts.Alert;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
-import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.UnitSandbox;
-import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 /** Installs the workers of Kafka Connect, in distributed mode, for the inventory's Kafka. */
 @AutoService(Component.class)
 public final class KafkaConnectComponent
-    implements MemberComponent, KafkaClientComponent, ServiceAccounts, InventoryAlerts {
+    implements MemberComponent, KafkaClientComponent, InventoryAlerts {
   private static final String NAME = Worker.NAME;
 
   @Override
@@ -156,26 +155,23 @@ public final class KafkaConnectComponent
 
   @Override
   public Map<String, TopicSettings> topics(Inventory inventory) {
-    return inventory.with(NAME).isEmpty()
-        ? Map.of()
-        : Stream.of(WorkerTopic.values())
-            .collect(Collectors.toMap(WorkerTopic::topic, each -> each.settings(inventory)));
+    return ConnectOwnership.topics(inventory);
   }
 
   @Override
-  public @Nullable Refusal deletionBlockedBy(
-      PlanContext planContext, String topic, NodeQueries nodeQueries) {
-    return WorkerTopic.named(topic)
-        .filter(each -> hasWorkers(planContext, nodeQueries))
-        .map(WorkerTopic::deletionRefusal)
-        .orElse(null);
+  public List<String> evidence() {
+    return InstalledWorker.evidence();
   }
 
-  /** Workers that were taken out of the inventory still need their topics while they run. */
-  private static boolean hasWorkers(PlanContext planContext, NodeQueries nodeQueries) {
-    return !planContext.inventory().with(NAME).isEmpty()
-        || Brokers.of(planContext).stream()
-            .anyMatch(brokers -> !UnlistedWorkers.find(brokers, List.of(), nodeQueries).isEmpty());
+  @Override
+  public KafkaOwnership owned(PlanContext planContext) {
+    return new ConnectOwnership(planContext).with(Map.of());
+  }
+
+  @Override
+  public KafkaOwnership readOwned(PlanContext planContext, Brokers brokers, NodeQueries nodeQueries)
+      throws IOException {
+    return new ConnectOwnership(planContext).read(brokers, nodeQueries);
   }
 
   @Override
@@ -224,9 +220,14 @@ public final class KafkaConnectComponent
     Connectors connectors =
         new Connectors(planContext, workers, wanted(planContext.inventory(), workers));
     List<Phase> beforeRestarts = new ArrayList<>(List.of(plugins(planContext, workers).phase()));
+    ConnectorGuard guard =
+        new ConnectorGuard(planContext, workers, wanted(planContext.inventory(), workers));
+    guard.beforeStart().ifPresent(beforeRestarts::add);
     beforeRestarts.addAll(connectors.beforeRestarts());
     List<Mirror> mirrors = Mirror.all(planContext.inventory(), workers);
-    List<Phase> afterStart = new ArrayList<>(Mirror.recordPhase(mirrors));
+    List<Phase> afterStart = new ArrayList<>();
+    guard.beforeConnectors().ifPresent(afterStart::add);
+    afterStart.addAll(Mirror.recordPhase(mirrors));
     afterStart.addAll(connectors.afterStart());
     afterStart.addAll(Mirror.arrivalPhase(mirrors));
     return new WorkerPhases(planContext, workers)

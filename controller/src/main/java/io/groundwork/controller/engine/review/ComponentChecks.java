@@ -1,11 +1,14 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.GatherConditions;
@@ -26,6 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,20 +62,50 @@ public record ComponentChecks(RunContext context) {
     return findings.all();
   }
 
+  /** Reports edits and members of the selected components, for a run that changes nothing. */
+  public void reportClusters(PlanContext hosts) {
+    context.report(edits(hosts, this::isSelected));
+    context.report(members(hosts, this::isSelected));
+  }
+
   /** Finds the edits of the inventory that the running clusters cannot follow. */
-  public List<Finding> edits(PlanContext hosts) {
-    return live(hosts, (checks, found) -> checks.checkEdits(context.sessionPool(), found));
+  List<Finding> edits(PlanContext hosts) {
+    return edits(hosts, each -> isGuarded(each, hosts));
+  }
+
+  private List<Finding> edits(PlanContext hosts, Predicate<Component> asked) {
+    return live(hosts, asked, (checks, found) -> checks.checkEdits(context.sessionPool(), found));
   }
 
   /** Finds members that the inventory lacks, or that are not ready for a migration. */
-  public List<Finding> members(PlanContext hosts) {
-    return live(hosts, (checks, found) -> checks.checkMembers(context.sessionPool(), found));
+  List<Finding> members(PlanContext hosts) {
+    return members(hosts, each -> isGuarded(each, hosts));
   }
 
-  private List<Finding> live(PlanContext hosts, BiConsumer<LiveChecks, Findings> check) {
+  private List<Finding> members(PlanContext hosts, Predicate<Component> asked) {
+    return live(hosts, asked, (checks, found) -> checks.checkMembers(context.sessionPool(), found));
+  }
+
+  /**
+   * Components read each other's settings, so an edit can reach one that --only leaves out. Only a
+   * service that no host has ever run is safe from that.
+   */
+  private boolean isGuarded(Component component, PlanContext hosts) {
+    String unit = component.schema().name() + ".service";
+    return isSelected(component)
+        || !(component instanceof MemberComponent)
+        || hosts.facts().values().stream()
+            .anyMatch(
+                facts ->
+                    ServiceStartRecord.of(facts, unit) != null
+                        || facts.listeners().stream().anyMatch(each -> each.unit().equals(unit)));
+  }
+
+  private List<Finding> live(
+      PlanContext hosts, Predicate<Component> asked, BiConsumer<LiveChecks, Findings> check) {
     List<Consumer<Findings>> checks = new ArrayList<>();
     for (Component component : components()) {
-      if (isSelected(component) && !hosts.hostsWith(component.schema().name()).isEmpty()) {
+      if (asked.test(component) && !hosts.hostsWith(component.schema().name()).isEmpty()) {
         LiveChecks own = component.liveChecks(hosts);
         if (own != LiveChecks.NONE) {
           checks.add(found -> check.accept(own, found));
@@ -99,6 +133,10 @@ public record ComponentChecks(RunContext context) {
         checks.add(
             found -> {
               own.checkChanges(drifted, context.sessionPool(), found);
+              if (writesFiles(plan, component)) {
+                own.checkDependants(
+                    drifted, (name, host) -> has(plan, name, host), context.sessionPool(), found);
+              }
               found.notes().forEach(text -> context.note(null, component.schema().name(), text));
             });
       }
@@ -106,6 +144,18 @@ public record ComponentChecks(RunContext context) {
     List<Findings> all = run(checks);
     all.forEach(each -> losses.addAll(each.losses()));
     return inScope(all);
+  }
+
+  /** A plan that only starts and stops services applies no edit of the inventory. */
+  private static boolean writesFiles(ClusterPlan plan, Component component) {
+    return plan.phaseList().phases().stream()
+        .anyMatch(
+            each -> each.component().equals(component.schema().name()) && each.has(File.class));
+  }
+
+  private static boolean has(ClusterPlan plan, String component, String host) {
+    return plan.items(host).stream()
+        .anyMatch(item -> item.hostPhase().phase().component().equals(component));
   }
 
   /** Finds the services that would not start after a plan, and the files that it deletes. */

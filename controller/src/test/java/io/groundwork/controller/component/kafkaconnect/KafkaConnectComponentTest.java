@@ -131,20 +131,6 @@ class KafkaConnectComponentTest {
   }
 
   @Test
-  void aTopicCanBeDeletedOnlyWhenNoWorkerIsListedOrRuns() {
-    String topic = "groundwork-connect-configs";
-    assertThat(component.deletionBlockedBy(hosts.planContext(), "orders", cluster)).isNull();
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNotNull();
-
-    startBroker();
-    cluster.start().hosts.remove("/hosts/c1").remove("/hosts/c2");
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNotNull();
-
-    cluster.members.clear();
-    assertThat(component.deletionBlockedBy(hosts.planContext(), topic, cluster)).isNull();
-  }
-
-  @Test
   void aWorkerThatRunsWithoutItsRoleIsAnError() {
     startBroker();
     cluster.start();

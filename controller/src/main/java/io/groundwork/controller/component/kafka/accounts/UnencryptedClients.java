@@ -2,9 +2,9 @@ package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.Client;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Names the clients that still connect to brokers without encryption, before that way is closed.
- * Connections from hosts of the inventory are those of the cluster itself.
+ * Connections from the hosts of its services are left to {@code OwnershipGuard}.
  */
 public final class UnencryptedClients {
   /** The name under which the inventory accepts that these clients lose their connection. */
@@ -37,9 +37,9 @@ public final class UnencryptedClients {
       return;
     }
     Set<String> members =
-        planContext.facts().values().stream()
-            .map(Facts::addresses)
-            .flatMap(List::stream)
+        MemberComponent.NAMES.stream()
+            .flatMap(role -> planContext.hostsWith(role).stream())
+            .flatMap(host -> planContext.facts(host).addresses().stream())
             .collect(Collectors.toSet());
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       Condition condition = conditions.get(host.name());
@@ -53,7 +53,8 @@ public final class UnencryptedClients {
                   .filter(client -> client.port() == port && !members.contains(client.address()))
                   .toList();
       if (clients.isEmpty()) {
-        new HostCheck(findings, host.name(), NAME).pass("no client uses port " + port);
+        new HostCheck(findings, host.name(), NAME)
+            .pass("no client on another host than the cluster's uses port " + port);
       } else {
         boolean unused =
             AcceptedLimitations.reportLimitation(

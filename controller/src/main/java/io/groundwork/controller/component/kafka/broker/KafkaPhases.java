@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
+import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.Phase;
@@ -27,6 +28,7 @@ import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.logins.ClusterLogins;
+import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
 import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.LostPartitionsLed;
 import io.groundwork.controller.component.kafka.partitions.PartitionsInSync;
@@ -103,7 +105,10 @@ public final class KafkaPhases {
 
   /** Returns the phases, with those that change the cluster before its brokers restart. */
   private List<Phase> phases(List<Phase> topicSettings, Brokers configured, List<Phase> later) {
-    List<Phase> phases = new ArrayList<>(phases(configured, later));
+    List<Phase> guarded = new ArrayList<>();
+    new OwnershipGuard(planContext, brokers).gate().ifPresent(guarded::add);
+    guarded.addAll(later);
+    List<Phase> phases = new ArrayList<>(phases(configured, guarded));
     ClusterQuotas.raisingPhase(brokers).ifPresent(raising -> phases.add(0, raising));
     return TopicPhases.insertBeforeRestarts(topicSettings, phases);
   }

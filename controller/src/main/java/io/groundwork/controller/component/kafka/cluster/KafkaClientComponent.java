@@ -4,21 +4,33 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.inventory.Inventory;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** A component whose services are clients of Kafka, and keep their state in topics. */
-public interface KafkaClientComponent extends Component {
-
+/**
+ * A component whose services are clients of Kafka. It declares the topics and accounts that install
+ * creates for it, and everything that it owns there, also if the inventory no longer lists it.
+ */
+public interface KafkaClientComponent extends Component, ServiceAccounts {
   /** Returns its topics, which are planned like those of the inventory; empty without hosts. */
   Map<String, TopicSettings> topics(Inventory inventory);
 
-  /** Returns why a topic must not be deleted, and what to do instead; null if it may. */
-  @Nullable Refusal deletionBlockedBy(
-      PlanContext planContext, String topic, NodeQueries nodeQueries);
+  /** Returns the paths that show its services. They are read on every host, whatever its roles. */
+  List<String> evidence();
+
+  /** Returns what it owns according to the inventory and the hosts. */
+  KafkaOwnership owned(PlanContext planContext);
+
+  /**
+   * Returns the same with what only the cluster shows. None of its services needs to run.
+   *
+   * @throws IOException if the cluster does not answer
+   */
+  KafkaOwnership readOwned(PlanContext planContext, Brokers brokers, NodeQueries nodeQueries)
+      throws IOException;
 
   static List<KafkaClientComponent> all(Inventory inventory) {
     return Components.of(inventory).stream()

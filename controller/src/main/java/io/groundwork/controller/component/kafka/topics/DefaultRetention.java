@@ -11,6 +11,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +110,21 @@ record DefaultRetention(
         .filter(each -> isLate(each.getKey(), each.getValue()))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Returns the topics that keep less with the default, although they get their own settings. */
+  List<String> shortened(Map<String, TopicState> states) {
+    List<String> names = new ArrayList<>();
+    states.forEach(
+        (name, state) -> {
+          WantedTopic wanted = listed.get(name);
+          Map<String, String> own = wanted == null ? Map.of() : wanted.settings();
+          RetentionPolicy former = policy(state, lower.change().former(), own);
+          if (policy(state, lower.change().wanted(), own).keepsLessThanBoth(former, former)) {
+            names.add(name);
+          }
+        });
+    return names;
   }
 
   /** Checks whether the default would delete what a topic keeps now, and with its own settings. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.topics;
 
+import io.groundwork.agent.query.TopicState;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.topics.RetentionPolicy;
 import io.groundwork.agent.topics.WantedTopic;
@@ -12,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.topics.DefaultRetention.FirstStart;
 import io.groundwork.controller.component.shared.setting.SettingOverride;
 import io.groundwork.inventory.Host;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The brokers that would start with a default that keeps fewer messages, and the rule for that: no
@@ -107,6 +110,22 @@ public final class RetentionChange {
     List<DefaultRetention> guarded =
         defaults(Set.of()).stream().filter(DefaultRetention::needsGate).toList();
     return guarded.isEmpty() ? List.of() : List.of(new TopicsSpared(brokers, guarded));
+  }
+
+  /** Checks whether any broker gets a lower default. */
+  public boolean isLower() {
+    return !byHost.isEmpty();
+  }
+
+  /** Returns those of these topics that keep less with the lower default. */
+  public Set<String> shortened(List<String> topics, NodeQueries nodeQueries) throws IOException {
+    Set<String> shortened = new TreeSet<>();
+    if (isLower() && !topics.isEmpty()) {
+      Map<String, TopicState> states =
+          ClusterTopics.reader(brokers, nodeQueries).describe(topics).byName();
+      defaults(Set.of()).forEach(each -> shortened.addAll(each.shortened(states)));
+    }
+    return shortened;
   }
 
   /** Checks whether messages depend on settings that listed topics may not have yet. */

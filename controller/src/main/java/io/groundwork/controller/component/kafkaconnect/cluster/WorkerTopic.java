@@ -3,12 +3,9 @@ package io.groundwork.controller.component.kafkaconnect.cluster;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
-import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The compacted topics in which the workers keep all their state. */
@@ -32,10 +29,6 @@ public enum WorkerTopic {
     this.content = content;
   }
 
-  public static Optional<WorkerTopic> named(String name) {
-    return Stream.of(values()).filter(each -> each.topic().equals(name)).findFirst();
-  }
-
   /** Returns its name in Kafka. */
   public String topic() {
     return Workers.GROUP + "-" + suffix;
@@ -46,12 +39,9 @@ public enum WorkerTopic {
     return word + ".storage.";
   }
 
-  /** Returns the answer to a user who wants to delete it while there are workers. */
-  public Refusal deletionRefusal() {
-    return new Refusal(
-        "topic " + topic() + " not deleted",
-        "Kafka Connect keeps " + content + " in it",
-        "To give Connect up, first run 'groundwork reset --only kafka-connect', and delete the role from the inventory.");
+  /** Says what the workers keep in it. */
+  public String content() {
+    return content;
   }
 
   /** Returns its settings. kafka.topics may give it other replicas, and a minimum in sync. */

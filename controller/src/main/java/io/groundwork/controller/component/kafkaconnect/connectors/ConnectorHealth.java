@@ -61,8 +61,15 @@ public final class ConnectorHealth {
                     "connector-failed",
                     "connector " + name + " has failed in " + Format.shortList(parts),
                     cause.replaceFirst("\\.$", ""),
-                    "Fix the cause, then run 'groundwork restart --connector " + name + "'.")));
+                    restartAdvice(name))));
     return failures;
+  }
+
+  private static String restartAdvice(String name) {
+    String word = Format.shellWord(name);
+    return word.equals(name)
+        ? "Fix the cause, then run 'groundwork restart --connector " + name + "'."
+        : "Fix the cause, then run: groundwork restart --connector " + word;
   }
 
   private void addFailure(String part, Instance instance, Map<String, List<String>> byCause) {

@@ -10,23 +10,32 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Says what the deletion of a connector leaves behind, and removes its secrets. */
 public record ConnectorRemoval(Workers workers, String name) {
   private static final int MILLIS = 10_000;
 
-  /** Returns what stays, one line each. */
-  public List<String> leftovers(ConnectorState state) {
-    Map<String, String> settings = state.settings();
+  /**
+   * Returns what stays, one line each.
+   *
+   * @param stored all connectors of the cluster, with this one
+   */
+  public List<String> leftovers(Map<String, ConnectorState> stored, Inventory inventory) {
+    ConnectorState state = Objects.requireNonNull(stored.get(name));
+    ConnectorUsage usage = ConnectorUsage.of(Map.of(name, state), inventory).get(0);
     List<String> lines = new ArrayList<>();
     String place =
         switch (state.type()) {
-          case "sink" -> "the consumer group " + WantedConnector.group(name, settings);
+          case "sink" -> "the consumer group " + usage.groupName();
           case "source" -> "Connect's topic of offsets";
           default -> "Kafka";
         };
@@ -38,18 +47,35 @@ public record ConnectorRemoval(Workers workers, String name) {
               + WantedConnector.account(name)
               + " with its rights; with security.other_users: remove, install deletes it");
     }
-    if (state.className().matches("(.*\\.)?Postgres(Connector)?")) {
-      String slot = shown(settings.getOrDefault("slot.name", "debezium"), "NAME");
-      lines.add(
-          "its publication and its replication slot in PostgreSQL on "
-              + shown(settings.getOrDefault("database.hostname", ""), "its host")
-              + ", which keeps its log until the disk is full; run there: SELECT pg_drop_replication_slot('"
-              + slot
-              + "')");
-    } else {
-      lines.add("whatever it has created in other systems");
-    }
+    lines.add(
+        usage
+            .slot()
+            .map(slot -> describe(slot, sharers(usage, stored, inventory)))
+            .orElse("whatever it has created in other systems"));
     return lines;
+  }
+
+  /** A listed connector that is not installed yet counts, too: it is to continue in that slot. */
+  private List<String> sharers(
+      ConnectorUsage usage, Map<String, ConnectorState> stored, Inventory inventory) {
+    return Stream.concat(
+            ConnectorUsage.of(stored, inventory).stream(),
+            ConnectorUsage.listed(inventory).stream())
+        .filter(other -> !other.name().equals(name))
+        .filter(other -> ConnectorOverlap.between(usage, other).isPresent())
+        .map(ConnectorUsage::name)
+        .distinct()
+        .toList();
+  }
+
+  private static String describe(ConnectorUsage.Slot slot, List<String> sharers) {
+    return "its publication and its replication slot in PostgreSQL on "
+        + shown(slot.host(), "its host")
+        + (sharers.isEmpty()
+            ? ", which keeps its log until the disk is full; run there: SELECT pg_drop_replication_slot('"
+                + shown(slot.name(), "NAME")
+                + "')"
+            : "; keep both, because the slot is also that of " + Format.shortList(sharers));
   }
 
   private static String shown(String value, String instead) {

@@ -58,6 +58,7 @@ public final class ConnectorReview {
           .ifPresent(cluster -> checkRestartable(cluster, changed));
     }
     changed.forEach(each -> checkSecretsArrive(each, drifted));
+    nameResumed(drifted);
     Optional<ClusterConnectors> cluster =
         changed.isEmpty() ? Optional.empty() : ClusterConnectors.ifAnswering(workers, nodeQueries);
     Optional<List<String>> classes = cluster.flatMap(this::classes);
@@ -79,6 +80,23 @@ public final class ConnectorReview {
                 "no plug-in of the workers has it",
                 hint(used, classes.get())));
       }
+    }
+  }
+
+  private void nameResumed(Map<Resource, Drift> drifted) {
+    if (drifted.entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getKey() instanceof KafkaConnector
+                    && each.getValue().has(KafkaConnector.STATE))) {
+      ClusterConnectors.ifAnswering(workers, nodeQueries)
+          .ifPresent(
+              cluster ->
+                  connectors
+                      .all()
+                      .forEach(
+                          each ->
+                              each.wanted().resumption(cluster.byName()).ifPresent(findings::add)));
     }
   }
 

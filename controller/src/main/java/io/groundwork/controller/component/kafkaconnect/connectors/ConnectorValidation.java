@@ -4,6 +4,7 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.security.UserSettings.Right;
 import io.groundwork.controller.component.security.UserValidation;
@@ -54,7 +55,23 @@ public final class ConnectorValidation {
                     "connectors belong to the cluster: list them in components.kafka-connect"),
         KEY);
     new TreeMap<>(all).forEach(validation::validate);
+    for (ConnectorOverlap each : ConnectorOverlap.among(ConnectorUsage.listed(inventory))) {
+      validation.problems.checkShared(
+          new Violation(each.seen() + ": " + each.why(), each.remedy()), KEY, each.second().name());
+    }
+    ConnectorUsage.listed(inventory).forEach(validation::validateGroup);
     validation.problems.check(validation::exactlyOnce, "properties", Worker.EXACTLY_ONCE);
+  }
+
+  private void validateGroup(ConnectorUsage connector) {
+    if (connector.group().filter(Workers.GROUP::equals).isPresent()) {
+      problems.checkShared(
+          new Violation(
+              connector + " would use the group " + Workers.GROUP + ", which is the workers'",
+              "choose another group"),
+          KEY,
+          connector.name());
+    }
   }
 
   /** Each source would then write the positions of all, in transactions, with its own account. */
@@ -103,7 +120,7 @@ public final class ConnectorValidation {
                     property(name, setting, value), KEY, name, "properties", setting));
     String account = WantedConnector.account(name);
     problems.checkShared(
-        UserValidation.check(account, WantedConnector.of(name, connector).rights()),
+        UserValidation.check(account, WantedConnector.of(name, connector, inventory).rights()),
         KEY,
         name,
         "topics");

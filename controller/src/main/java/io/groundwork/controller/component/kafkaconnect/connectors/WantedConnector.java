@@ -1,13 +1,16 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Target;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.security.UserSettings;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -33,7 +36,7 @@ public record WantedConnector(
   /** Returns those of {@code kafka-connect.connectors}, sorted by name. */
   public static List<WantedConnector> listed(Inventory inventory) {
     return new TreeMap<>(settings(inventory))
-        .entrySet().stream().map(each -> of(each.getKey(), each.getValue())).toList();
+        .entrySet().stream().map(each -> of(each.getKey(), each.getValue(), inventory)).toList();
   }
 
   static Map<String, ConnectorSettings> settings(Inventory inventory) {
@@ -43,24 +46,20 @@ public record WantedConnector(
         .orElse(Map.of());
   }
 
-  static WantedConnector of(String name, ConnectorSettings listed) {
+  static WantedConnector of(String name, ConnectorSettings listed, Inventory inventory) {
     Map<String, String> settings = new TreeMap<>(listed.properties());
     settings.put(ConnectorState.CLASS, listed.class_());
     settings.put(TASKS, Integer.toString(listed.tasks()));
+    String group =
+        new ConnectorUsage(name, settings, ConnectorUsage.workersGroup(inventory)).groupName();
     return new WantedConnector(
         name,
         settings,
         listed.state(),
-        UserSettings.ofService(
-            listed.renewal(), listed.topics(), List.of(group(name, settings)), List.of()),
+        UserSettings.ofService(listed.renewal(), listed.topics(), List.of(group), List.of()),
         List.of(),
         true,
         "kafka-connect.connectors." + name);
-  }
-
-  /** Returns the consumer group in which a sink keeps its position. */
-  static String group(String name, Map<String, String> settings) {
-    return settings.getOrDefault("consumer.override.group.id", "connect-" + name);
   }
 
   /** Returns the name of a connector's account. */
@@ -73,6 +72,26 @@ public record WantedConnector(
     Map<String, UserSettings> accounts = new TreeMap<>();
     connectors.forEach(each -> accounts.put(account(each.name), each.rights));
     return accounts;
+  }
+
+  /** Warns that it will run again, because an operator may have halted it through the REST port. */
+  public Optional<Finding> resumption(Map<String, ConnectorState> stored) {
+    ConnectorState present = stored.get(name);
+    if (present == null || present.isRetired() || state != Target.RUNNING) {
+      return Optional.empty();
+    }
+    ConnectorState.State own = present.connector().state();
+    return own == ConnectorState.State.PAUSED || own == ConnectorState.State.STOPPED
+        ? Optional.of(
+            Finding.warning(
+                null,
+                "connector-resumed",
+                this + " is " + own.word() + ", and install resumes it",
+                "the inventory says that it runs",
+                MirrorSelection.ofConnector(name).isPresent()
+                    ? "To keep it halted, leave kafka-connect out with --only."
+                    : "To keep it halted, set " + place + ".state to " + own.word() + "."))
+        : Optional.empty();
   }
 
   String className() {

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.kafkaconnect.cluster.MirrorSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorUsage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
@@ -44,13 +45,29 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
     return all(inventory).stream().filter(each -> each.name.equals(name)).findFirst();
   }
 
+  /**
+   * Returns what it copies. A star leaves out the groups of this cluster's own sinks, which would
+   * skip messages with the offsets of the source.
+   */
   public MirrorSelection selection() {
+    MirrorSelection all = selection(NamePatterns.NONE);
+    return selection(
+        new NamePatterns(
+            ConnectorUsage.listed(inventory).stream()
+                .filter(sink -> all.writesAny(sink.reads()))
+                .flatMap(sink -> sink.group().stream())
+                .filter(group -> all.hasGroup(group) && !settings.groups().contains(group))
+                .distinct()
+                .toList()));
+  }
+
+  private MirrorSelection selection(NamePatterns ownGroups) {
     return new MirrorSelection(
         name,
         new NamePatterns(settings.topics()),
         new NamePatterns(settings.exclude()),
         new NamePatterns(settings.groups()),
-        NamePatterns.NONE,
+        ownGroups,
         settings.names() == MirrorSettings.TopicNaming.PREFIXED ? name + "." : "");
   }
 

@@ -18,8 +18,6 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ClusterConnectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorRemoval;
-import io.groundwork.controller.report.Refusal;
-import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,21 +67,6 @@ public record MirrorRemoval(
             .filter(connectors::contains)
             .toList(),
         topics.stream().sorted().toList());
-  }
-
-  /** Returns why a topic must not be deleted; null if no mirror of the inventory needs it. */
-  public static @Nullable Refusal deletionBlockedBy(Inventory inventory, String topic) {
-    for (ListedMirror mirror : ListedMirror.all(inventory)) {
-      MirrorSelection selection = mirror.selection();
-      if (List.of(MirrorRecord.TOPIC, selection.pairsTopic(), selection.checkpointsTopic())
-          .contains(topic)) {
-        return new Refusal(
-            "topic " + topic + " not deleted",
-            "the mirror " + mirror.name() + " keeps its state in it",
-            "To give the mirror up, run 'groundwork remove --mirror " + mirror.name() + "'.");
-      }
-    }
-    return null;
   }
 
   public boolean isEmpty() {

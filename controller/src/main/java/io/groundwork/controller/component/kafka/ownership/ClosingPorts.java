@@ -1,0 +1,105 @@
+package io.groundwork.controller.component.kafka.ownership;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership.Connection;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership.Service;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.security.EncryptionStage;
+import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Format;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the services that would lose their way to the brokers, because a run closes a port and
+ * gives them no other.
+ *
+ * @param isInRun whether the run applies a component on a host
+ */
+record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
+  /** Checks whether the run closes any port for clients. */
+  boolean exist() {
+    return brokers.reachable().stream().anyMatch(broker -> !closed(broker).isEmpty());
+  }
+
+  List<Finding> findings(KafkaOwnership owned) {
+    return owned.connections().stream()
+        .filter(each -> !follows(each.service()) && isCut(each))
+        .map(ClosingPorts::refusal)
+        .toList();
+  }
+
+  private boolean follows(@Nullable Service service) {
+    return service != null && isInRun.test(service.component(), service.host());
+  }
+
+  private boolean isCut(Connection connection) {
+    boolean losesOne = false;
+    for (ServiceAddress server : connection.servers()) {
+      for (Broker broker : brokers.all()) {
+        if (leadsTo(server, broker)) {
+          if (!closed(broker).contains(server.port())) {
+            return false;
+          }
+          losesOne = true;
+        }
+      }
+    }
+    return losesOne;
+  }
+
+  private static boolean leadsTo(ServiceAddress server, Broker broker) {
+    Facts facts = broker.process().facts();
+    return List.of(broker.name(), broker.host().address(), facts.hostname()).contains(server.host())
+        || facts.addresses().stream()
+            .anyMatch(own -> IpAddresses.isSameAddress(own, server.host()));
+  }
+
+  private List<Integer> closed(Broker broker) {
+    if (!isInRun.test(Broker.NAME, broker.name()) || KeptListeners.of(broker.host()).isPresent()) {
+      return List.of();
+    }
+    Map<String, Integer> wanted = new HashMap<>();
+    EncryptionStage stage = broker.listeners().wanted();
+    if (stage.isPlain()) {
+      wanted.put(KeptListeners.PLAINTEXT, broker.settings().port());
+    }
+    if (stage.isEncrypted()) {
+      SecuritySettings security = KafkaListeners.settings(broker.host());
+      wanted.put(KafkaListeners.SCRAM, security.scramPort());
+      wanted.put(KafkaListeners.CERTIFICATE, security.certificatePort());
+    }
+    List<Integer> closed = new ArrayList<>();
+    for (String name :
+        List.of(KeptListeners.PLAINTEXT, KafkaListeners.SCRAM, KafkaListeners.CERTIFICATE)) {
+      ServiceAddress started = broker.process().listeners().get(name);
+      if (started != null && !Objects.equals(wanted.get(name), started.port())) {
+        closed.add(started.port());
+      }
+    }
+    return closed;
+  }
+
+  private static Finding refusal(Connection connection) {
+    return Finding.error(
+        null,
+        "port-in-use",
+        connection.owner().name()
+            + " connects to "
+            + Format.shortList(connection.servers().stream().map(String::valueOf).toList()),
+        "the brokers close this port, and this run gives it no other",
+        connection.owner().release());
+  }
+}

@@ -1,0 +1,216 @@
+package io.groundwork.controller.component.kafkaconnect;
+
+import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.CONNECTORS;
+import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.MIRRORS;
+import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.SINK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.command.PlanCommand;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.report.Event;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A change of the brokers takes no account and no port from Connect, whatever the run selects. */
+class OwnedAccountsAndPortsTest {
+  private static final String SECURITY = "/components/security";
+
+  private final InstalledConnect cluster = new InstalledConnect();
+
+  @TempDir Path folder;
+
+  private void installEncrypted() {
+    cluster.workers.encrypt(folder);
+    cluster.hosts.set(SECURITY + "/other_users", "remove").set(CONNECTORS + "/old", SINK);
+    cluster.install();
+  }
+
+  private String plan(String... only) {
+    RunScenario scenario = cluster.scenario();
+    scenario.only = List.of(only);
+    scenario
+        .nodes
+        .get("node1")
+        .differs(cluster.hosts.file(Broker.PROPERTIES, "kafka", "node1"), "content");
+    scenario.run(new PlanCommand());
+    return scenario.events(Event.Finding.class).stream()
+        .filter(RunContext::isError)
+        .toList()
+        .toString();
+  }
+
+  @Test
+  void onlyKafkaStillRunsTheChecksOfConnect() {
+    installEncrypted();
+    cluster.hosts.remove(CONNECTORS);
+
+    assertThat(plan("kafka")).contains("connector-unlisted", "lose their accounts");
+  }
+
+  @Test
+  void workersWithoutTheirRoleKeepAllAccounts() {
+    installEncrypted();
+    cluster.dropRole();
+
+    assertThat(plan())
+        .contains("Kafka Connect logs in as kafka-connect", "old logs in as connect-old");
+  }
+
+  @Test
+  void stoppedWorkersOnUnlistedHostsKeepThemUntilTheirSettingsAreDeleted() {
+    installEncrypted();
+    cluster.stopWorkers();
+    cluster.dropHosts();
+
+    assertThat(cluster.reviewBrokers()).hasSize(2).allMatch(each -> each.contains("logs in as"));
+    cluster.kafka.topics.remove("groundwork-connect-configs");
+    assertThat(cluster.reviewBrokers()).isEmpty();
+  }
+
+  @Test
+  void afterAStopAGateKeepsTheAccount() {
+    installEncrypted();
+    cluster.stop();
+    cluster.hosts.remove(CONNECTORS);
+
+    assertThat(cluster.reviewBrokers()).isEmpty();
+    assertThat(cluster.gatesBefore("kafka", KafkaAccounts.class))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            Verdict.Never.class,
+            closed -> assertThat(closed.why()).contains("connect-old", "remove --connector old"));
+
+    cluster.failing = MirrorQuery.ReadConfigTopic.class;
+    assertThat(cluster.gatesBefore("kafka", KafkaAccounts.class))
+        .containsExactly(new Verdict.NotYet("timed out"));
+  }
+
+  @Test
+  void theAccountOfARemovedConnectorAndAStrangerGo() {
+    installEncrypted();
+    cluster.hosts.remove(CONNECTORS);
+    cluster.stored.clear();
+    cluster.accounts.put("user stranger", "granted");
+
+    assertThat(cluster.reviewBrokers()).isEmpty();
+    assertThat(cluster.gatesBefore("kafka", KafkaAccounts.class))
+        .containsExactly(new Verdict.Pass("no conflict"));
+  }
+
+  @Test
+  void aConnectorThatOthersMadeKeepsItsOwnUser() {
+    installEncrypted();
+    cluster.accounts.put("etl may READ topic orders", "granted");
+    cluster.store(
+        "theirs",
+        Map.of("consumer.override.sasl.jaas.config", "a.B required username=\"etl\";"),
+        State.RUNNING);
+
+    assertThat(cluster.reviewBrokers())
+        .singleElement()
+        .asString()
+        .contains("theirs logs in as etl", "under security.users");
+  }
+
+  @Test
+  void noUserTakesTheAccountOfAnUnlistedConnector() {
+    installEncrypted();
+    cluster.hosts.remove(CONNECTORS).set(SECURITY + "/other_users", "keep");
+    cluster.hosts.set(SECURITY + "/users", "{connect-old: {}}");
+
+    assertThat(cluster.reviewConnectors())
+        .singleElement()
+        .asString()
+        .contains("ERROR", "passwords");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"running", "stopped"})
+  void theOpenPortClosesOnlyInARunThatIncludesTheWorkers(String state) {
+    cluster.install().workers.encrypt(folder);
+    if (state.equals("stopped")) {
+      cluster.stop();
+    }
+
+    assertThat(cluster.reviewBrokers(Worker.NAME)).isEmpty();
+    assertThat(cluster.reviewBrokers())
+        .hasSize(2)
+        .allMatch(each -> each.contains("connects to 10.77.0.11:9092") && each.contains("--only"));
+
+    cluster.hosts.set(SECURITY + "/encryption", "both");
+    assertThat(cluster.reviewBrokers()).isEmpty();
+  }
+
+  @Test
+  void thePlanOfAnotherPortIsRefusedWithOnlyAndWithoutTheRole() {
+    cluster.install().hosts.set("/components/kafka/port", "9192");
+
+    assertThat(plan()).doesNotContain("port-in-use");
+    assertThat(plan("kafka")).contains("port-in-use", "the worker of Kafka Connect on c1");
+    cluster.dropRole();
+    assertThat(plan()).contains("port-in-use", "Give this host the role kafka-connect again");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"encryption, none", "scram_port, 9194"})
+  void theEncryptedPortIsGuardedAlike(String setting, String value) {
+    installEncrypted();
+    cluster.hosts.set(SECURITY + "/" + setting, value);
+
+    assertThat(cluster.reviewBrokers()).hasSize(2).allMatch(each -> each.contains(":9094"));
+  }
+
+  @Test
+  void aPluginsOwnClientAndAnUnlistedMirrorDoNotFollowTheWorkers() {
+    String servers = "schema.history.internal.kafka.bootstrap.servers";
+    cluster.hosts.set(CONNECTORS + "/shop", "{class: MySql}");
+    cluster.hosts.set(CONNECTORS + "/shop/properties/" + servers, "node1:9092");
+    cluster.mirror("topics: [orders], groups: []");
+    cluster.install().hosts.set("/components/kafka/port", "9192");
+
+    assertThat(cluster.reviewBrokers(Worker.NAME)).singleElement().asString().contains(servers);
+
+    cluster.hosts.set(CONNECTORS + "/shop/properties/" + servers, "node1:9192").remove(MIRRORS);
+    assertThat(cluster.reviewBrokers(Worker.NAME))
+        .singleElement()
+        .asString()
+        .contains("the mirror prod connects to 10.77.0.11:9092");
+  }
+
+  @Test
+  void afterAStopWorkersGetNoEncryptionThatAnUnlistedConnectorLacks() {
+    cluster.hosts.set(CONNECTORS + "/old", SINK);
+    cluster.install().stop();
+    cluster.hosts.remove(CONNECTORS);
+    cluster.workers.encrypt(folder);
+
+    assertThat(cluster.gatesBefore(Worker.NAME, Service.class))
+        .singleElement()
+        .asString()
+        .contains("Never", "they need an account");
+  }
+
+  @Test
+  void afterAStopAnUnlistedWorkerClosesAGate() {
+    cluster.install().stop();
+    cluster.workers.members.put("third", "connect-10.77.0.23:8083");
+
+    assertThat(cluster.gatesBefore(Worker.NAME, Service.class))
+        .singleElement()
+        .asString()
+        .contains("Never", "that the inventory lacks: 10.77.0.23:8083");
+  }
+}
