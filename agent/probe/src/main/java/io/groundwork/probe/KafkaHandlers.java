@@ -172,6 +172,13 @@ final class KafkaHandlers {
         KafkaQuery.Accounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).read(q));
     table.on(
+        KafkaQuery.ReviewAccounts.class,
+        (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).review(q.wanted()));
+    table.on(
+        KafkaQuery.ClearForNewUsers.class,
+        (q, time) ->
+            new KafkaAccountChanges(admin(q.brokers()), time).clearForNewUsers(q.wanted()));
+    table.on(
         KafkaQuery.ChangeAccounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).change(q));
     table.on(

@@ -23,6 +23,7 @@ public sealed interface Answer
         Answer.Failure,
         Answer.Quotas,
         MigrationAnswer,
+        AccountReview,
         ConsumerGroups,
         MirrorAnswer,
         FormerMembers,

@@ -257,28 +257,22 @@ public sealed interface KafkaQuery extends NodeQuery, NodeQuery.Probed {
     public static final String USER = "user ";
   }
 
+  /** Compares users and rights with the cluster's record. Answered with {@link AccountReview}. */
+  record ReviewAccounts(String brokers, WantedAccounts wanted, int timeoutMillis)
+      implements KafkaQuery, NodeQuery.ReadOnly {}
+
   /**
-   * Changes users and rights. Answered with {@link Answer.Text}.
+   * Changes users and rights, and their record. Answered with {@link Answer.Text}.
    *
    * @param passwords of the users to create or change
-   * @param users all users with a password
-   * @param rights all rights, see {@link KafkaRight}
-   * @param removesOthers whether to remove all other users and rights
    */
   record ChangeAccounts(
-      String brokers,
-      Map<String, String> passwords,
-      List<String> users,
-      List<String> rights,
-      boolean removesOthers,
-      int timeoutMillis)
-      implements KafkaQuery {
+      String brokers, Map<String, String> passwords, WantedAccounts wanted, int timeoutMillis)
+      implements KafkaQuery {}
 
-    public ChangeAccounts {
-      users = List.copyOf(users);
-      rights = List.copyOf(rights);
-    }
-  }
+  /** Removes the ACLs of {@link AccountReview#replaced}. Answered with {@link Answer.Text}. */
+  record ClearForNewUsers(String brokers, WantedAccounts wanted, int timeoutMillis)
+      implements KafkaQuery {}
 
   /**
    * Makes a process read its certificates again. Answered with {@link Answer.Text}.

@@ -1,26 +1,39 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
+import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.WantedAccounts;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The users of a Kafka cluster, and their rights. Passwords cannot be read back, so each user of
- * the cluster is logged in to compare them.
+ * the cluster is logged in to compare them. What an earlier install has created, and what is not
+ * listed here, is removed.
  *
  * @param unit the unit of the broker on this node; while it does not run, nothing can be asked
  * @param brokers host:port of the brokers, separated by commas
  * @param logins the same for clients with a password
  * @param passwords by user, of those who log in with one
  * @param rights of all users, see {@link io.groundwork.agent.query.KafkaRight}
- * @param removesOthers whether to remove users and rights that are not listed here
+ * @param removesOthers whether to remove also the users and rights that others have created
+ * @param subjects see {@link WantedAccounts}
+ * @param libraries the directories that may have Kafka's jars, for reading Connect's topic
  */
 public record KafkaAccounts(
     String unit,
@@ -28,7 +41,9 @@ public record KafkaAccounts(
     String logins,
     Map<String, String> passwords,
     List<String> rights,
-    boolean removesOthers)
+    boolean removesOthers,
+    Map<String, String> subjects,
+    List<String> libraries)
     implements KafkaResource {
   private static final String GRANTED = "granted";
   private static final int READ_MILLIS = 30_000;
@@ -36,7 +51,11 @@ public record KafkaAccounts(
 
   public KafkaAccounts {
     rights = List.copyOf(rights);
+    libraries = List.copyOf(libraries);
   }
+
+  /** What the cluster says about the accounts, and the accounts as a change must name them. */
+  public record Reviewed(WantedAccounts wanted, AccountReview review) {}
 
   @Override
   public String id() {
@@ -62,8 +81,66 @@ public record KafkaAccounts(
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
     if (removesOthers) {
       present.forEach((what, state) -> drift.compare(what, state, wanted.getOrDefault(what, "")));
+    } else if (!wanted.keySet().containsAll(present.keySet())) {
+      try {
+        for (String what : review(node::ask).review().takenAway()) {
+          drift.compare(what, GRANTED, "");
+        }
+      } catch (IOException e) {
+        drift.compare("record of ACLs", "unknown: " + e.getMessage(), "read");
+      }
     }
     return distinct(drift.drift());
+  }
+
+  /**
+   * Compares the accounts with the cluster's record. A connector that the inventory lacks keeps its
+   * account until it is deleted, which Connect's topic shows also while no worker runs.
+   *
+   * @throws IOException if the cluster does not answer
+   */
+  public Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
+    List<String> users = passwords.keySet().stream().sorted().toList();
+    Reviewed first =
+        review(cluster, new WantedAccounts(users, subjects, rights, removesOthers, List.of()));
+    List<String> deleted = new ArrayList<>(first.review().unlistedConnectors());
+    if (!deleted.isEmpty()) {
+      connectors(cluster).forEach(name -> deleted.remove(ConnectNames.ACCOUNT_PREFIX + name));
+    }
+    return deleted.isEmpty()
+        ? first
+        : review(cluster, first.wanted().withDeletedConnectors(deleted));
+  }
+
+  private Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster, WantedAccounts wanted)
+      throws IOException {
+    Answer answer = cluster.apply(new KafkaQuery.ReviewAccounts(brokers, wanted, READ_MILLIS));
+    if (answer instanceof AccountReview review) {
+      return new Reviewed(wanted, review);
+    }
+    throw new IOException(why(answer));
+  }
+
+  private Set<String> connectors(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
+    List<String> failures = new ArrayList<>();
+    for (String directory : libraries) {
+      Answer answer =
+          cluster.apply(
+              new MirrorQuery.ReadConfigTopic(
+                  ClusterLogin.ofMember(brokers),
+                  ConnectNames.CONFIG_TOPIC,
+                  directory,
+                  READ_MILLIS));
+      if (answer instanceof ConnectAnswer.Connectors connectors) {
+        return connectors.byName().keySet();
+      }
+      failures.add(why(answer));
+    }
+    throw new IOException("the connectors cannot be read: " + String.join("; ", failures));
+  }
+
+  private static String why(Answer answer) {
+    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
   }
 
   private static Drift distinct(Drift drift) {
@@ -84,12 +161,7 @@ public record KafkaAccounts(
     String unused =
         node.change(
             new KafkaQuery.ChangeAccounts(
-                brokers,
-                changed,
-                List.copyOf(passwords.keySet()),
-                rights,
-                removesOthers,
-                CHANGE_MILLIS));
+                brokers, changed, review(node::ask).wanted(), CHANGE_MILLIS));
     BrokerAgreement.await(this, node);
   }
 }

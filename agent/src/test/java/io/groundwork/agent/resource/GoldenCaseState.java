@@ -5,6 +5,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.FirewallState;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -181,6 +182,17 @@ public abstract class GoldenCaseState {
             answers.put(key.substring("answer ".length()), value);
           }
         });
+    if (kind.equals("ReviewAccounts")) {
+      answers.values().retainAll(List.of("recorded"));
+      return new AccountReview(
+          true,
+          List.copyOf(answers.keySet()),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of());
+    }
     return new Answer.Tree(answers);
   }
 

@@ -160,7 +160,9 @@ class ResourceRulesTest {
             "SSL://10.77.0.11:9094",
             Map.of("orders", "secret"),
             List.of("orders may READ topic orders"),
-            true),
+            true,
+            Map.of(),
+            List.of()),
         new KafkaTopics(
             "kafka.service",
             "10.77.0.11:9092",

@@ -8,6 +8,7 @@ import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.SystemCommands;
+import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.FormerProcesses;
@@ -157,8 +158,8 @@ public final class TempMachine implements CommandRunner {
         clusterSettings.putAll(change.defaults());
       }
       if (query instanceof KafkaQuery.ChangeAccounts change) {
-        change.users().forEach(user -> accounts.put("user " + user, "granted"));
-        change.rights().forEach(right -> accounts.put(right, "granted"));
+        change.wanted().users().forEach(user -> accounts.put("user " + user, "granted"));
+        change.wanted().rights().forEach(right -> accounts.put(right, "granted"));
       }
       if (query instanceof KafkaQuery.ReloadCertificates) {
         certificate = "new";
@@ -168,6 +169,10 @@ public final class TempMachine implements CommandRunner {
         String shown = hasSlowThread && ++looks % 3 == 0 ? "old" : certificate;
         hasSlowThread &= looks < 10;
         return new Answer.Tree(Map.of("certificate", shown, "authorities", "CN=lab"));
+      }
+      if (query instanceof KafkaQuery.ReviewAccounts) {
+        return new AccountReview(
+            true, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
       }
       if (query instanceof KafkaQuery.Accounts) {
         return new Answer.Tree(Map.copyOf(accounts));

@@ -28,7 +28,7 @@ class CorrectedPasswordsTest {
   private List<String> changes(String user, String seen) {
     Map<String, String> users = Map.of("orders", "märked-1", "audit", "plain-2");
     return passwords.changes(
-        new KafkaAccounts("kafka.service", "", "", users, List.of(), false),
+        new KafkaAccounts("kafka.service", "", "", users, List.of(), false, Map.of(), List.of()),
         Drift.of(KafkaQuery.Accounts.USER + user, seen, "granted"));
   }
 

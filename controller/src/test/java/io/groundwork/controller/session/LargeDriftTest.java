@@ -17,7 +17,8 @@ class LargeDriftTest {
 
   @Test
   void aDriftThatIsLargerThanAFrameArrives() throws IOException {
-    Resource noRights = new KafkaAccounts("kafka.service", "", "", Map.of(), List.of(), true);
+    Resource noRights =
+        new KafkaAccounts("kafka.service", "", "", Map.of(), List.of(), true, Map.of(), List.of());
     AgentChannel channel = PipedAgent.start(temp, in -> in);
     try (Session session =
         AgentSession.open(

@@ -201,8 +201,7 @@ public final class ClusterContents {
     AdminFutures.await(rights, "listing rights", SecurityDisabledException.class, deadline);
     if (!rights.isCompletedExceptionally()) {
       AdminFutures.get(rights, "listing rights", deadline)
-          .forEach(
-              right -> found.put(Contents.RIGHT + KafkaAccountChanges.describe(right), "granted"));
+          .forEach(right -> found.put(Contents.RIGHT + AclBindings.describe(right), "granted"));
     }
   }
 }

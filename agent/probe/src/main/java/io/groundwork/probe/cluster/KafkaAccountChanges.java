@@ -1,49 +1,35 @@
 package io.groundwork.probe.cluster;
 
+import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.KafkaRight;
+import io.groundwork.agent.query.WantedAccounts;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.mirror.WriteBlocks;
+import io.groundwork.probe.connect.WorkerGroupReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 
 /** Reads and changes the users and rights of a Kafka cluster. */
 public final class KafkaAccountChanges {
   private static final String GRANTED = "granted";
-  private static final String USER = "User:";
-  private static final String ANY = "*";
-
-  /** Twice Kafka's least number: a stolen hash costs more to guess, a login still takes ms. */
-  private static final int ITERATIONS = 8192;
 
   /** Users who are logged in at the same time; each has its own client. */
   private static final int LOGINS = 8;
@@ -60,9 +46,10 @@ public final class KafkaAccountChanges {
   }
 
   public Answer read(KafkaQuery.Accounts query) throws UnansweredException, InterruptedException {
+    StoredAccounts stored = StoredAccounts.read(admin, deadline);
     Map<String, String> found = new TreeMap<>();
     List<String> known = new ArrayList<>();
-    for (String user : users().keySet()) {
+    for (String user : stored.passwords().keySet()) {
       found.put(KafkaQuery.Accounts.USER + user, "not listed");
       if (query.passwords().containsKey(user)) {
         known.add(user);
@@ -71,13 +58,8 @@ public final class KafkaAccountChanges {
     for (int i = 0; i < known.size(); i += LOGINS) {
       logIn(query, known.subList(i, Math.min(i + LOGINS, known.size())), found);
     }
-    bindings().keySet().forEach(right -> found.put(right, GRANTED));
+    stored.acls().forEach(acl -> found.put(AclBindings.describe(acl), GRANTED));
     return new Answer.Tree(found);
-  }
-
-  private Map<String, UserScramCredentialsDescription> users()
-      throws UnansweredException, InterruptedException {
-    return AdminFutures.get(admin.describeUserScramCredentials().all(), "listing users", deadline);
   }
 
   private void logIn(KafkaQuery.Accounts query, List<String> users, Map<String, String> found)
@@ -108,111 +90,133 @@ public final class KafkaAccountChanges {
     }
   }
 
-  /** Returns all rights of the cluster by their text, except the blocks of fail-overs. */
-  private Map<String, AclBinding> bindings() throws UnansweredException, InterruptedException {
-    Map<String, AclBinding> bindings = new TreeMap<>();
-    for (AclBinding binding :
-        WriteBlocks.without(
-            AdminFutures.get(
-                admin.describeAcls(AclBindingFilter.ANY).values(), "listing rights", deadline))) {
-      bindings.put(describe(binding), binding);
-    }
-    return bindings;
+  public AccountReview review(WantedAccounts wanted)
+      throws UnansweredException, InterruptedException {
+    return compare(wanted, StoredAccounts.read(admin, deadline)).review();
   }
 
-  /** Describes a right like {@link KafkaRight#text}, with what only others use at the end. */
-  static String describe(AclBinding binding) {
-    ResourcePattern pattern = binding.pattern();
-    AccessControlEntry entry = binding.entry();
-    boolean isPrefix = pattern.patternType() == PatternType.PREFIXED;
-    String user =
-        entry.principal().startsWith(USER)
-            ? entry.principal().substring(USER.length())
-            : entry.principal();
-    String text =
-        new KafkaRight(
-                user,
-                entry.operation().name(),
-                pattern.resourceType().name(),
-                pattern.name() + (isPrefix ? ANY : ""))
-            .text();
-    return text
-        + (entry.permissionType() == AclPermissionType.DENY ? ", denied" : "")
-        + (entry.host().equals(ANY) ? "" : ", from " + entry.host());
+  private AccountComparison compare(WantedAccounts wanted, StoredAccounts stored)
+      throws UnansweredException, InterruptedException {
+    return new AccountComparison(
+        wanted, stored, wanted.removesOthers() ? Set.of() : inUse(wanted, stored));
   }
 
+  /**
+   * Returns the accounts of workers and connectors that the inventory lacks, but that may still
+   * exist. Connect counts as given up once no worker is listed and none runs.
+   */
+  private Set<String> inUse(WantedAccounts wanted, StoredAccounts stored)
+      throws UnansweredException, InterruptedException {
+    Set<String> unlisted = stored.ownUsers();
+    unlisted.removeAll(wanted.all());
+    unlisted.removeAll(wanted.deletedConnectors());
+    unlisted.removeIf(
+        user ->
+            !user.equals(ConnectNames.WORKERS_ACCOUNT)
+                && !user.startsWith(ConnectNames.ACCOUNT_PREFIX));
+    return unlisted.isEmpty()
+            || wanted.users().contains(ConnectNames.WORKERS_ACCOUNT)
+            || hasRunningWorkers()
+        ? unlisted
+        : Set.of();
+  }
+
+  private boolean hasRunningWorkers() throws UnansweredException, InterruptedException {
+    return WorkerGroupReader.read(admin, ConnectNames.GROUP, deadline)
+            instanceof Answer.Members members
+        && !members.clientsById().isEmpty();
+  }
+
+  /**
+   * Changes the cluster in an order that a killed run can continue: the record gains an entry
+   * before, and loses it after, what it stands for. ACLs are granted before others are removed, so
+   * that a client whose rights are only written differently is never refused. A password comes
+   * last, when the rights of an earlier user are gone.
+   */
   public Answer change(KafkaQuery.ChangeAccounts query)
       throws UnansweredException, InterruptedException {
-    changeUsers(query);
-    Map<String, AclBinding> present = bindings();
-    Map<String, AclBinding> missing = new HashMap<>();
-    Set<String> wanted = new TreeSet<>();
-    for (String right : query.rights()) {
-      wanted.add(right);
-      missing.put(right, binding(KafkaRight.parse(right)));
+    StoredAccounts stored = StoredAccounts.read(admin, deadline);
+    AccountComparison comparison = compare(query.wanted(), stored);
+    refuseInheritance(comparison.review().inherited());
+    AccountRecord record = stored.record();
+    Set<AclBinding> entries = comparison.wantedRecord();
+    create(entries.stream().filter(e -> !record.has(e) && !e.equals(AccountRecord.BEGUN)).toList());
+    if (!record.has(AccountRecord.BEGUN)) {
+      create(List.of(AccountRecord.BEGUN));
     }
-    missing.keySet().removeAll(present.keySet());
-    for (List<AclBinding> page : AdminPages.split(missing.values(), CHANGES)) {
-      Void unused = AdminFutures.get(admin.createAcls(page).all(), "granting rights", deadline);
-    }
-    List<AclBindingFilter> others = new ArrayList<>();
-    present.forEach(
-        (text, binding) -> {
-          if (!wanted.contains(text)) {
-            others.add(binding.toFilter());
-          }
-        });
-    if (query.removesOthers()) {
-      for (List<AclBindingFilter> page : AdminPages.split(others, CHANGES)) {
-        Collection<AclBinding> unused =
-            AdminFutures.get(admin.deleteAcls(page).all(), "removing rights", deadline);
-      }
-    }
-    return new Answer.Text("changed users and rights");
-  }
-
-  private void changeUsers(KafkaQuery.ChangeAccounts query)
-      throws UnansweredException, InterruptedException {
-    List<UserScramCredentialAlteration> alterations = new ArrayList<>();
-    ScramCredentialInfo kind = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS);
+    create(comparison.missingAcls());
+    delete(comparison.removedAcls());
+    deletePasswords(comparison.removedUsers(), stored);
+    List<UserScramCredentialAlteration> passwords = new ArrayList<>();
     query
         .passwords()
         .forEach(
             (user, password) ->
-                alterations.add(new UserScramCredentialUpsertion(user, kind, password)));
-    if (query.removesOthers()) {
-      users()
-          .forEach(
-              (user, description) -> {
-                if (!query.users().contains(user)) {
-                  description
-                      .credentialInfos()
-                      .forEach(
-                          info ->
-                              alterations.add(
-                                  new UserScramCredentialDeletion(user, info.mechanism())));
-                }
-              });
+                passwords.add(
+                    new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
+    alter(passwords);
+    delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
+    return new Answer.Text("changed users and rights");
+  }
+
+  /** Removes only the ACLs that new users without a password must not get from earlier ones. */
+  public Answer clearForNewUsers(WantedAccounts wanted)
+      throws UnansweredException, InterruptedException {
+    AccountComparison comparison = compare(wanted, StoredAccounts.read(admin, deadline));
+    refuseInheritance(comparison.review().inherited());
+    List<AclBinding> acls = comparison.aclsOfReplacedUsers();
+    delete(acls);
+    return new Answer.Text("ACLs removed: " + acls.size());
+  }
+
+  private static void refuseInheritance(List<AccountReview.Acl> inherited)
+      throws UnansweredException {
+    if (!inherited.isEmpty()) {
+      throw new UnansweredException(
+          "a new user would inherit an ACL that the inventory lacks: "
+              + inherited.get(0).text()
+              + "; 'groundwork plan' shows how to remove it",
+          true);
     }
+  }
+
+  private void create(List<AclBinding> acls) throws UnansweredException, InterruptedException {
+    for (List<AclBinding> page : AdminPages.split(acls, CHANGES)) {
+      Void unused = AdminFutures.get(admin.createAcls(page).all(), "granting rights", deadline);
+    }
+  }
+
+  private void delete(List<AclBinding> acls) throws UnansweredException, InterruptedException {
+    for (List<AclBinding> page : AdminPages.split(acls, CHANGES)) {
+      Collection<AclBinding> unused =
+          AdminFutures.get(
+              admin.deleteAcls(page.stream().map(AclBinding::toFilter).toList()).all(),
+              "removing rights",
+              deadline);
+    }
+  }
+
+  /** A controller refuses a request that names a user twice, so each mechanism has its own. */
+  private void deletePasswords(Set<String> users, StoredAccounts stored)
+      throws UnansweredException, InterruptedException {
+    for (ScramMechanism mechanism : ScramMechanism.values()) {
+      List<UserScramCredentialAlteration> deletions = new ArrayList<>();
+      for (String user : users) {
+        if (stored.passwords().getOrDefault(user, List.of()).stream()
+            .anyMatch(kind -> kind.mechanism() == mechanism)) {
+          deletions.add(new UserScramCredentialDeletion(user, mechanism));
+        }
+      }
+      alter(deletions);
+    }
+  }
+
+  private void alter(List<UserScramCredentialAlteration> alterations)
+      throws UnansweredException, InterruptedException {
     if (!alterations.isEmpty()) {
       Void unused =
           AdminFutures.get(
               admin.alterUserScramCredentials(alterations).all(), "changing users", deadline);
     }
-  }
-
-  private static AclBinding binding(KafkaRight right) {
-    boolean isPrefix = right.name().endsWith(ANY) && right.name().length() > 1;
-    String name = isPrefix ? right.name().substring(0, right.name().length() - 1) : right.name();
-    return new AclBinding(
-        new ResourcePattern(
-            ResourceType.valueOf(right.type()),
-            name,
-            isPrefix ? PatternType.PREFIXED : PatternType.LITERAL),
-        new AccessControlEntry(
-            USER + right.user(),
-            ANY,
-            AclOperation.valueOf(right.operation()),
-            AclPermissionType.ALLOW));
   }
 }

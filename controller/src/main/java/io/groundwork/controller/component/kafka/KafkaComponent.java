@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -17,6 +18,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.kafka.accounts.AccountStages;
 import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
 import io.groundwork.controller.component.kafka.broker.KafkaMemberRecovery;
@@ -154,7 +156,7 @@ public final class KafkaComponent implements MemberComponent {
 
   @Override
   public LiveStages liveStages(RunControl run) {
-    return new ReplicaMoveStages(run);
+    return new CombinedStages(List.of(new AccountStages(run), new ReplicaMoveStages(run)));
   }
 
   @Override

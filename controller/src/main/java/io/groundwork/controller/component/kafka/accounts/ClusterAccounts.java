@@ -4,29 +4,36 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.security.SecuritySettings.Others;
 import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The users and rights of a cluster, as its inventory lists them. */
 public final class ClusterAccounts {
   private static final String ALL = "ALL";
   private static final String ANY = "*";
+  private static final int DIGEST_LENGTH = 16;
 
   private final Inventory inventory;
   private final Brokers brokers;
@@ -44,27 +51,53 @@ public final class ClusterAccounts {
 
   /** Returns the phase that creates users and grants rights in the running cluster. */
   public Phase phase() {
+    KafkaAccounts accounts = resource();
+    Set<String> listed = new TreeSet<>(accounts.rights());
+    accounts.passwords().keySet().forEach(user -> listed.add(KafkaQuery.Accounts.USER + user));
+    List<Resource> resources = new ArrayList<>(List.of(accounts));
+    resources.addAll(new ClusterBlocks(inventory, brokers).resources());
+    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources))
+        .withGates(List.of(new ListedAccounts(brokers, listed, accounts.removesOthers())));
+  }
+
+  KafkaAccounts resource() {
     Map<String, String> passwords = new TreeMap<>();
+    Map<String, String> subjects = new TreeMap<>();
     List<KafkaRight> rights = new ArrayList<>();
     ServiceAccounts.with(settings.users(), inventory)
         .forEach(
             (name, user) -> {
               if (user.login() == Login.PASSWORD) {
                 passwords.put(name, HostIdentity.password(inventory, name, user));
+              } else {
+                subjects.put(user.principal(name), subjectDigest(name, user));
               }
               rights.addAll(rights(user.principal(name), user));
             });
-    List<String> texts = rights.stream().map(KafkaRight::text).toList();
-    boolean removesOthers = settings.otherUsers() == Others.REMOVE;
-    KafkaAccounts accounts =
-        new KafkaAccounts(
-            Broker.UNIT, brokers.servers(), logins(), passwords, texts, removesOthers);
-    Set<String> listed = new TreeSet<>(texts);
-    passwords.keySet().forEach(user -> listed.add(KafkaQuery.Accounts.USER + user));
-    List<Resource> resources = new ArrayList<>(List.of(accounts));
-    resources.addAll(new ClusterBlocks(inventory, brokers).resources());
-    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources))
-        .withGates(List.of(new ListedAccounts(brokers, listed, removesOthers)));
+    return new KafkaAccounts(
+        Broker.UNIT,
+        brokers.servers(),
+        logins(),
+        passwords,
+        rights.stream().map(KafkaRight::text).toList(),
+        settings.otherUsers() == Others.REMOVE,
+        subjects,
+        libraries());
+  }
+
+  /** The cluster stores it: another way to compute it would make every such user a new one. */
+  private String subjectDigest(String name, UserSettings user) {
+    String subject = BrokerLogins.outsideName(inventory, host(), name, user);
+    return HexDigest.sha256(subject.getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_LENGTH);
+  }
+
+  /** A new broker gets its link last, and an upgrade is planned before it is unpacked. */
+  private List<String> libraries() {
+    Broker broker = brokers.brokerOn(brokers.queryHost());
+    String product = ProgramDirectory.of(broker.process().facts(), Broker.NAME);
+    return Stream.of("current", broker.settings().version().toString())
+        .map(version -> TarballService.home(product, version) + "/libs")
+        .toList();
   }
 
   private String logins() {

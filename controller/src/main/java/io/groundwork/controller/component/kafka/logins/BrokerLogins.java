@@ -181,7 +181,7 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
   }
 
   /** Returns the name that a user's token, ticket or certificate has. */
-  static String outsideName(Inventory inventory, Host host, String name, UserSettings user) {
+  public static String outsideName(Inventory inventory, Host host, String name, UserSettings user) {
     return switch (user.login()) {
       case KERBEROS -> KerberosRealm.of(inventory, host).principal(name, user);
       case COMPANY_CERTIFICATE -> CompanySubject.normal(user.outsideName(name));

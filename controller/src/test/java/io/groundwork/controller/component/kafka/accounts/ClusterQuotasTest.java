@@ -110,7 +110,7 @@ class ClusterQuotasTest {
     UnmatchedRights.check(
         cluster.planContext(),
         Brokers.of(cluster.planContext()).orElseThrow(),
-        Map.of(new KafkaAccounts("", "", "", Map.of(), rights, false), drift),
+        Map.of(new KafkaAccounts("", "", "", Map.of(), rights, false, Map.of(), List.of()), drift),
         kafka,
         findings);
 

@@ -17,7 +17,14 @@ import org.junit.jupiter.api.Test;
 class LibrdkafkaWarningTest {
   private static final KafkaAccounts ACCOUNTS =
       new KafkaAccounts(
-          "kafka.service", "", "", Map.of("orders", "a", "web", "b"), List.of(), false);
+          "kafka.service",
+          "",
+          "",
+          Map.of("orders", "a", "web", "b"),
+          List.of(),
+          false,
+          Map.of(),
+          List.of());
 
   private static Optional<Finding> warning(PlanContextBuilder cluster, Drift drift) {
     Findings findings = new Findings();

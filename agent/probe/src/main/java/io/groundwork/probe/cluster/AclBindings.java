@@ -1,0 +1,54 @@
+package io.groundwork.probe.cluster;
+
+import io.groundwork.agent.query.KafkaRight;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Converts between Kafka's ACLs and {@link KafkaRight}. */
+final class AclBindings {
+  static final String USER = "User:";
+  static final String ANY = "*";
+
+  private AclBindings() {}
+
+  static AclBinding of(KafkaRight right) {
+    boolean isPrefix = right.name().endsWith(ANY) && right.name().length() > 1;
+    String name = isPrefix ? right.name().substring(0, right.name().length() - 1) : right.name();
+    return new AclBinding(
+        new ResourcePattern(
+            ResourceType.valueOf(right.type()),
+            name,
+            isPrefix ? PatternType.PREFIXED : PatternType.LITERAL),
+        new AccessControlEntry(
+            USER + right.user(),
+            ANY,
+            AclOperation.valueOf(right.operation()),
+            AclPermissionType.ALLOW));
+  }
+
+  /** Returns the name of the user; the whole principal if it has another type. */
+  static String user(AclBinding acl) {
+    String principal = acl.entry().principal();
+    return principal.startsWith(USER) ? principal.substring(USER.length()) : principal;
+  }
+
+  static KafkaRight right(AclBinding acl, String name) {
+    return new KafkaRight(
+        user(acl), acl.entry().operation().name(), acl.pattern().resourceType().name(), name);
+  }
+
+  /** Describes an ACL like {@link KafkaRight#text}, with what only others use at the end. */
+  static String describe(AclBinding acl) {
+    AccessControlEntry entry = acl.entry();
+    boolean isPrefix = acl.pattern().patternType() == PatternType.PREFIXED;
+    return right(acl, acl.pattern().name() + (isPrefix ? ANY : "")).text()
+        + (!isPrefix && acl.pattern().name().matches(".+\\*") ? ", literally" : "")
+        + (entry.permissionType() == AclPermissionType.DENY ? ", denied" : "")
+        + (entry.host().equals(ANY) ? "" : ", from " + entry.host());
+  }
+}
