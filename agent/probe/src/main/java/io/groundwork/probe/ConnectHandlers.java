@@ -47,6 +47,9 @@ final class ConnectHandlers {
         MirrorQuery.ReadBlocks.class,
         (q, time) -> new WriteBlocks(admins.ofBrokers(q.brokers()), time).read());
     table.on(
+        MirrorQuery.PlanBlock.class,
+        (q, time) -> new WriteBlocks(admins.ofBrokers(q.brokers()), time).scope(q.selection()));
+    table.on(
         MirrorQuery.SetBlock.class,
         (q, time) ->
             new WriteBlocks(admins.ofBrokers(q.brokers()), time).set(q.name(), q.selection()));

@@ -5,6 +5,7 @@ package io.groundwork.agent.mirror;
  *
  * @param metadata what the group has committed with its offset
  * @param repeats the most messages that it reads a second time
+ * @param skipped the most unread messages that the target lacks
  */
 public record GroupPosition(
     String group,
@@ -13,6 +14,7 @@ public record GroupPosition(
     long offset,
     String metadata,
     long repeats,
+    long skipped,
     Basis basis) {
   /** How the offset was found. */
   public enum Basis {
@@ -27,7 +29,7 @@ public record GroupPosition(
      * repeat.
      */
     PRECAUTION,
-    /** The target lacks unread messages, so every offset would skip some. */
+    /** The target lacks unread messages, so every offset would skip some; it is the first one. */
     INCOMPLETE
   }
 }

@@ -55,7 +55,7 @@ public record MirrorConflict(String seen, String why, String next) {
     for (MirrorRecord other : target.mirrors().values()) {
       boolean hasSameSource = other.origin().clusterId().equals(source.clusterId());
       if (other.name().equals(wanted.name())) {
-        if (!hasSameSource) {
+        if (!hasSameSource && other.origin().isKnown()) {
           found.add(
               copiesAgain(
                   other.name(),

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.ConnectorState;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,19 @@ public record MirrorConnector(
     return other.withTopics(
         Objects.requireNonNullElse(topics, other.topics()),
         Objects.requireNonNullElse(exclude, other.exclude()));
+  }
+
+  /**
+   * Returns a substitute for the mirror's record, which has no ids and no time; empty if the
+   * settings do not show the topics and the source.
+   */
+  public Optional<MirrorRecord> asRecord(String name) {
+    if (topics == null || servers == null) {
+      return Optional.empty();
+    }
+    MirrorRecord.Origin origin = new MirrorRecord.Origin(MirrorRecord.Origin.UNKNOWN, servers);
+    return Optional.of(
+        new MirrorRecord(name, 0, origin, isPrefixed ? name + "." : "", topics, Map.of(), null));
   }
 
   private static @Nullable String readable(@Nullable String value) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param createdMillis since the epoch
  * @param topics every pattern that the mirror has had; the messages of these topics are its copies
+ * @param excluded every pattern that it has excluded; tells an older inventory from a new edit
  * @param topicIds the id that each topic of the source had when it was selected
  * @param failover null until a fail-over begins to stop the mirror
  */
@@ -23,6 +25,7 @@ public record MirrorRecord(
     Origin origin,
     String prefix,
     NamePatterns topics,
+    NamePatterns excluded,
     Map<String, String> topicIds,
     @Nullable Failover failover) {
   public static final String TOPIC = "groundwork-mirrors.internal";
@@ -32,15 +35,35 @@ public record MirrorRecord(
    */
   public static final int MOST_TOPIC_IDS = 3000;
 
-  private static final String FORMAT = "1";
+  /** Format 2 adds the exclusions and the outcome of a fail-over. */
+  private static final List<String> FORMATS = List.of("1", "2");
+
   private static final String TOPIC_ID = "id.";
 
   /**
    * The source.
    *
+   * @param clusterId {@link #UNKNOWN} if the record was deleted, and is made from the connectors
    * @param servers the addresses at which its id was last confirmed
    */
-  public record Origin(String clusterId, String servers) {}
+  public record Origin(String clusterId, String servers) {
+    public static final String UNKNOWN = "unknown";
+
+    public boolean isKnown() {
+      return !clusterId.equals(UNKNOWN);
+    }
+
+    /** Checks whether the brokers at some addresses, which have given this id, are the source. */
+    public boolean is(String answeredId, String asked) {
+      return isKnown() ? clusterId.equals(answeredId) : isAt(asked);
+    }
+
+    /** Checks whether these are its addresses, in any order. */
+    public boolean isAt(String others) {
+      return new TreeSet<>(List.of(servers.split(",", -1)))
+          .equals(new TreeSet<>(List.of(others.split(",", -1))));
+    }
+  }
 
   /**
    * A fail-over that cannot be taken back.
@@ -48,7 +71,16 @@ public record MirrorRecord(
    * @param millis when it began to stop the mirror, since the epoch
    * @param isComplete whether the groups have their positions
    */
-  public record Failover(Kind kind, long millis, boolean isComplete) {
+  public record Failover(Kind kind, long millis, boolean isComplete, FailoverOutcome outcome) {
+    /** Describes one whose outcome is not known. */
+    public Failover(Kind kind, long millis, boolean isComplete) {
+      this(kind, millis, isComplete, FailoverOutcome.UNKNOWN);
+    }
+
+    public Failover completed(FailoverOutcome result) {
+      return new Failover(kind, millis, true, result);
+    }
+
     /** Whether the source took part. */
     public enum Kind {
       PLANNED,
@@ -56,12 +88,30 @@ public record MirrorRecord(
     }
   }
 
+  /** Describes a mirror that has never excluded a topic. */
+  public MirrorRecord(
+      String name,
+      long createdMillis,
+      Origin origin,
+      String prefix,
+      NamePatterns topics,
+      Map<String, String> topicIds,
+      @Nullable Failover failover) {
+    this(name, createdMillis, origin, prefix, topics, NamePatterns.NONE, topicIds, failover);
+  }
+
+  public MirrorRecord excluding(NamePatterns more) {
+    return new MirrorRecord(
+        name, createdMillis, origin, prefix, topics, excluded.plus(more), topicIds, failover);
+  }
+
   public MirrorRecord with(Failover next) {
-    return new MirrorRecord(name, createdMillis, origin, prefix, topics, topicIds, next);
+    return new MirrorRecord(name, createdMillis, origin, prefix, topics, excluded, topicIds, next);
   }
 
   public MirrorRecord withoutTopicIds() {
-    return new MirrorRecord(name, createdMillis, origin, prefix, topics, Map.of(), failover);
+    return new MirrorRecord(
+        name, createdMillis, origin, prefix, topics, excluded, Map.of(), failover);
   }
 
   /** Returns what the mirror has copied, without its groups. */
@@ -69,10 +119,17 @@ public record MirrorRecord(
     return new MirrorSelection(name, topics, new NamePatterns(List.of()), prefix);
   }
 
-  /** Returns the stored form: one line for each value. */
+  /** Returns the stored form: one line for each value, in the oldest format that has them. */
   public String text() {
+    List<String> added = new ArrayList<>();
+    if (!excluded.all().isEmpty()) {
+      added.add("excluded=" + String.join(",", excluded.all()));
+    }
+    if (failover != null) {
+      added.addAll(failover.outcome().lines());
+    }
     List<String> lines = new ArrayList<>();
-    lines.add("format=" + FORMAT);
+    lines.add("format=" + (added.isEmpty() ? 1 : 2));
     lines.add("created=" + createdMillis);
     lines.add("source.id=" + origin.clusterId());
     lines.add("source.servers=" + origin.servers());
@@ -84,6 +141,7 @@ public record MirrorRecord(
       lines.add("failover.at=" + failover.millis());
       lines.add("failover.complete=" + failover.isComplete());
     }
+    lines.addAll(added);
     return String.join("\n", lines) + "\n";
   }
 
@@ -102,7 +160,7 @@ public record MirrorRecord(
         values.put(pair[0], pair[1]);
       }
     }
-    if (!FORMAT.equals(values.get("format"))) {
+    if (!FORMATS.contains(values.getOrDefault("format", ""))) {
       throw new IllegalArgumentException(
           "it has a newer format than this version of Groundwork reads");
     }
@@ -111,7 +169,8 @@ public record MirrorRecord(
         Long.parseLong(value(values, "created")),
         new Origin(value(values, "source.id"), value(values, "source.servers")),
         value(values, "prefix"),
-        new NamePatterns(List.of(value(values, "topics").split(",", -1))),
+        NamePatterns.ofList(value(values, "topics")),
+        NamePatterns.ofList(values.get("excluded")),
         ids,
         values.containsKey("failover") ? failover(values) : null);
   }
@@ -120,7 +179,8 @@ public record MirrorRecord(
     return new Failover(
         Failover.Kind.valueOf(value(values, "failover").toUpperCase(Locale.ROOT)),
         Long.parseLong(value(values, "failover.at")),
-        Boolean.parseBoolean(value(values, "failover.complete")));
+        Boolean.parseBoolean(value(values, "failover.complete")),
+        FailoverOutcome.parse(values));
   }
 
   private static String value(Map<String, String> values, String name) {

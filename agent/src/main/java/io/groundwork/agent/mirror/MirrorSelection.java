@@ -37,6 +37,11 @@ public record MirrorSelection(
     this(name, topics, NamePatterns.NONE, groups, NamePatterns.NONE, prefix);
   }
 
+  /** Returns one that selects nothing, for the names of a mirror's connectors and topics. */
+  public static MirrorSelection named(String name) {
+    return new MirrorSelection(name, NamePatterns.NONE, NamePatterns.NONE, "");
+  }
+
   public MirrorSelection withTopics(NamePatterns selected, NamePatterns excluded) {
     return new MirrorSelection(name, selected, excluded, groups, ownGroups, prefix);
   }

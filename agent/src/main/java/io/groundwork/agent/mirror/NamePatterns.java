@@ -3,6 +3,7 @@ package io.groundwork.agent.mirror;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Names of topics or groups. A star at the end of one stands for any further characters. */
 public record NamePatterns(List<String> all) {
@@ -53,6 +54,11 @@ public record NamePatterns(List<String> all) {
             pattern ->
                 stem(pattern).replaceAll("[^\\w-]", "\\\\$0") + (isPrefix(pattern) ? ".*" : ""))
         .collect(Collectors.joining(","));
+  }
+
+  /** Reads patterns that are separated by commas; none for null. */
+  static NamePatterns ofList(@Nullable String text) {
+    return text == null ? NONE : new NamePatterns(List.of(text.split(",", -1)));
   }
 
   /** Reads what {@link #regularExpressions} has written. */

@@ -16,8 +16,12 @@ public record NameSample(int count, List<String> first) {
   private static final int SHOWN = 10;
 
   public static NameSample of(Collection<String> names) {
+    return of(names, SHOWN);
+  }
+
+  public static NameSample of(Collection<String> names, int shown) {
     SortedSet<String> sorted = new TreeSet<>(names);
-    return new NameSample(sorted.size(), sorted.stream().limit(SHOWN).toList());
+    return new NameSample(sorted.size(), sorted.stream().limit(shown).toList());
   }
 
   public boolean isEmpty() {

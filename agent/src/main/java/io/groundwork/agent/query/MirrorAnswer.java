@@ -42,8 +42,12 @@ public sealed interface MirrorAnswer extends Answer {
   record Source(String clusterId, Map<String, String> topicIds, List<MirrorRecord> mirrors)
       implements MirrorAnswer {}
 
-  /** No broker of the source has answered, not even with a refusal. */
-  record Silence(String why) implements MirrorAnswer {}
+  /**
+   * No broker of the source has answered, not even with a refusal.
+   *
+   * @param isListening whether a port accepts connections, perhaps for another protocol
+   */
+  record Silence(String why, boolean isListening) implements MirrorAnswer {}
 
   /**
    * The receiving cluster.
@@ -137,6 +141,14 @@ public sealed interface MirrorAnswer extends Answer {
    */
   record Copies(@Nullable Long newestMillis, NameSample activeGroups, boolean isReceiving)
       implements MirrorAnswer {}
+
+  /**
+   * What a block would cover.
+   *
+   * @param denied names and patterns
+   * @param open patterns under which only the topics of this moment can be denied
+   */
+  record BlockScope(NameSample denied, NameSample open) implements MirrorAnswer {}
 
   /** The blocks of a cluster. */
   record Blocks(List<WriteBlock> all) implements MirrorAnswer {}

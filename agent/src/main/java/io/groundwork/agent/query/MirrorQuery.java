@@ -39,13 +39,13 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
    * Examines the topics that an edit selects again. Answered with {@link MirrorAnswer.Topics}:
    * those with messages that the mirror has not copied.
    *
-   * @param copied a regular expression for the topics of the source that the mirror copies now
+   * @param copied what the mirror copies now
    * @param positions those that its connector has stored
    */
   record FindOwnMessages(
       ClusterLogin target,
       MirrorSelection selection,
-      String copied,
+      MirrorSelection copied,
       ConnectAnswer.Offsets positions,
       String libraries,
       int timeoutMillis)
@@ -159,6 +159,10 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
 
   /** Answered with {@link MirrorAnswer.Blocks}. */
   record ReadBlocks(String brokers, int timeoutMillis) implements MirrorQuery, NodeQuery.ReadOnly {}
+
+  /** Says what {@link SetBlock} would deny. Answered with {@link MirrorAnswer.BlockScope}. */
+  record PlanBlock(String brokers, MirrorSelection selection, int timeoutMillis)
+      implements MirrorQuery, NodeQuery.ReadOnly {}
 
   /** Denies writing to the selected topics. Answered with {@link Answer.Text}. */
   record SetBlock(String brokers, String name, MirrorSelection selection, int timeoutMillis)

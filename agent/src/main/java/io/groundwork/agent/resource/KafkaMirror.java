@@ -1,21 +1,27 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.mirror.DeletedRecord;
 import io.groundwork.agent.mirror.MirrorConflict;
+import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRoute;
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +29,17 @@ import org.jspecify.annotations.Nullable;
  * and refuses whatever would mix messages or copy them again.
  *
  * @param unit the unit of the worker on this node; the cluster may not exist before that runs
+ * @param ports where that worker answers
  */
-public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResource {
+public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute route)
+    implements KafkaResource {
   private static final int READ_MILLIS = 25_000;
   private static final int CHANGE_MILLIS = 60_000;
+
+  /** Describes one that cannot replace a deleted record. */
+  KafkaMirror(String unit, MirrorRoute route) {
+    this(unit, List.of(), route);
+  }
 
   @Override
   public String id() {
@@ -41,13 +54,14 @@ public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResour
       return Drift.of(
           "source", worker.load().equals("loaded") ? "unknown until the worker runs" : "", servers);
     }
-    if (!(readTarget(node) instanceof MirrorAnswer.Target target)) {
+    if (!(readTarget(node, route.selection()) instanceof MirrorAnswer.Target target)) {
       return Drift.of("source", UNANSWERED, servers);
     }
     MirrorRecord stored = target.mirrors().get(route.name());
     if (stored != null && stored.failover() != null) {
       return Drift.NONE;
     }
+    NamePatterns excluded = stored == null ? NamePatterns.NONE : stored.excluded();
     return new Drift.Collector()
         .compare("source", stored == null ? "" : stored.origin().servers(), servers)
         .compare(
@@ -58,48 +72,88 @@ public record KafkaMirror(String unit, MirrorRoute route) implements KafkaResour
             "topics",
             stored == null ? "" : String.join(", ", stored.topics().all()),
             String.join(", ", topics(stored).all()))
+        .compare(
+            "exclude",
+            String.join(", ", excluded.all()),
+            String.join(", ", excluded.plus(route.selection().exclude()).all()))
         .drift();
   }
 
-  private Answer readTarget(NodeView node) {
-    return node.ask(new MirrorQuery.ReadTarget(route.target(), route.selection(), READ_MILLIS));
+  private Answer readTarget(NodeView node, MirrorSelection selection) {
+    return node.ask(new MirrorQuery.ReadTarget(route.target(), selection, READ_MILLIS));
   }
 
   /** Keeps the patterns that the inventory has dropped, because their copies stay. */
   private NamePatterns topics(@Nullable MirrorRecord stored) {
-    NamePatterns before = stored == null ? new NamePatterns(List.of()) : stored.topics();
-    Stream<String> added =
-        route.selection().topics().all().stream().filter(each -> !before.matches(each));
-    return new NamePatterns(Stream.concat(before.all().stream(), added).toList());
+    return (stored == null ? NamePatterns.NONE : stored.topics()).plus(route.selection().topics());
   }
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    MirrorAnswer.Target target = MirrorAnswer.require(readTarget(node), MirrorAnswer.Target.class);
+    MirrorAnswer.Target target =
+        MirrorAnswer.require(readTarget(node, route.selection()), MirrorAnswer.Target.class);
+    if (DeletedRecord.isPossible(route.name(), target)) {
+      target =
+          DeletedRecord.replace(route, target, connector(node), each -> readTarget(node, each));
+    }
     MirrorRecord stored = target.mirrors().get(route.name());
     if (stored != null && stored.failover() != null) {
       return;
     }
-    MirrorAnswer.Source source =
-        MirrorAnswer.require(
-            node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), CHANGE_MILLIS)),
-            MirrorAnswer.Source.class);
+    MirrorRecord next =
+        (stored != null
+                    && hasRoute(stored)
+                    && (stored.origin().isKnown()
+                        || !(readSource(node) instanceof MirrorAnswer.Source))
+                ? stored
+                : withRoute(stored, target, node))
+            .excluding(route.selection().exclude());
+    String unused =
+        node.change(new MirrorQuery.StoreRecord(route.target(), route.name(), next, CHANGE_MILLIS));
+    BrokerAgreement.await(this, node);
+  }
+
+  private Answer readSource(NodeView node) {
+    return node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), CHANGE_MILLIS));
+  }
+
+  /** Returns the connector that copies the messages; null if no worker shows one. */
+  private @Nullable MirrorConnector connector(NodeView node) {
+    for (RestEndpoint port : ports) {
+      if (node.ask(new ConnectQuery.Connectors(port, READ_MILLIS))
+          instanceof ConnectAnswer.Connectors all) {
+        ConnectorState own = all.byName().get(route.selection().messagesConnector());
+        return own == null ? null : MirrorConnector.of(own.settings());
+      }
+    }
+    return null;
+  }
+
+  /** An edit that only excludes topics needs no source, which may be gone. */
+  private boolean hasRoute(MirrorRecord stored) {
+    return stored.origin().servers().equals(route.source().servers())
+        && stored.prefix().equals(route.selection().prefix())
+        && stored.topics().equals(topics(stored));
+  }
+
+  private MirrorRecord withRoute(
+      @Nullable MirrorRecord stored, MirrorAnswer.Target target, NodeView node) throws IOException {
+    MirrorAnswer.Source source = MirrorAnswer.require(readSource(node), MirrorAnswer.Source.class);
     List<MirrorConflict> conflicts = MirrorConflict.find(route.selection(), source, target);
     if (!conflicts.isEmpty()) {
       throw new IOException(conflicts.get(0).toString());
     }
-    MirrorRecord next =
-        new MirrorRecord(
-            route.name(),
-            stored == null ? System.currentTimeMillis() : stored.createdMillis(),
-            new MirrorRecord.Origin(source.clusterId(), route.source().servers()),
-            route.selection().prefix(),
-            topics(stored),
-            topicIds(stored, source),
-            null);
-    String unused =
-        node.change(new MirrorQuery.StoreRecord(route.target(), route.name(), next, CHANGE_MILLIS));
-    BrokerAgreement.await(this, node);
+    return new MirrorRecord(
+        route.name(),
+        stored == null || !stored.origin().isKnown()
+            ? System.currentTimeMillis()
+            : stored.createdMillis(),
+        new MirrorRecord.Origin(source.clusterId(), route.source().servers()),
+        route.selection().prefix(),
+        topics(stored),
+        stored == null ? NamePatterns.NONE : stored.excluded(),
+        topicIds(stored, source),
+        null);
   }
 
   /** Takes only the ids of newly selected topics: another one may have been created again. */

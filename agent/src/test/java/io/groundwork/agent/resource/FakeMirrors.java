@@ -28,6 +28,7 @@ final class FakeMirrors {
       new ArrayList<>(
           List.of(new WriteBlock("standby.prod.1", new NamePatterns(List.of("orders")))));
   String sourceId = SOURCE;
+  boolean isSourceGone;
 
   static MirrorRoute route(String name, String servers, String prefix, List<String> topics) {
     return new MirrorRoute(
@@ -38,7 +39,9 @@ final class FakeMirrors {
 
   Answer answer(MirrorQuery query) {
     if (query instanceof MirrorQuery.ReadSource) {
-      return new MirrorAnswer.Source(sourceId, Map.copyOf(topicIds), mirrorsOfSource);
+      return isSourceGone
+          ? new MirrorAnswer.Silence("no broker answers", false)
+          : new MirrorAnswer.Source(sourceId, Map.copyOf(topicIds), mirrorsOfSource);
     } else if (query instanceof MirrorQuery.ReadTarget read) {
       MirrorRecord own = records.get(read.selection().name());
       List<String> foreign =

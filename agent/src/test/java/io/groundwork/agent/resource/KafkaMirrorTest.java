@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.engine.Converger;
 import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorRoute;
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.resource.drift.Drift;
@@ -13,9 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaMirrorTest {
   private static final String UNIT = "kafka-connect.service";
@@ -35,7 +40,9 @@ class KafkaMirrorTest {
 
   private Outcome apply(String name, String servers, String prefix, List<String> topics) {
     return new Converger(machine.node())
-        .apply(new KafkaMirror(UNIT, FakeMirrors.route(name, servers, prefix, topics)));
+        .apply(
+            new KafkaMirror(
+                UNIT, List.of(FakeConnect.PORT), FakeMirrors.route(name, servers, prefix, topics)));
   }
 
   private void install() {
@@ -105,6 +112,74 @@ class KafkaMirrorTest {
 
     assertThat(apply("prod", "a1:9092", "", List.of("orders", "audit")).error()).isNull();
     assertThat(stored().topicIds()).isEqualTo(Map.of("orders", "id-1", "audit", "id-3"));
+  }
+
+  @Test
+  void anExclusionIsRecordedWithoutTheSourceAndStaysKnown() {
+    assertThat(apply("prod", "a1:9092", "", List.of("audit-*")).error()).isNull();
+    clusters.isSourceGone = true;
+    MirrorRoute all = FakeMirrors.route("prod", "a1:9092", "", List.of("audit-*"));
+    MirrorSelection fewer =
+        all.selection()
+            .withTopics(all.selection().topics(), new NamePatterns(List.of("audit-test")));
+
+    Outcome excluded =
+        new Converger(machine.node())
+            .apply(
+                new KafkaMirror(
+                    UNIT, List.of(), new MirrorRoute(fewer, all.source(), all.target())));
+
+    assertThat(excluded.error()).isNull();
+    assertThat(apply("prod", "a1:9092", "", List.of("audit-*")).drift()).isEqualTo(Drift.NONE);
+    assertThat(stored().excluded().all()).containsExactly("audit-test");
+  }
+
+  @Test
+  void aRecordOfFormat1IsNoDrift() {
+    String text =
+        "format=1\ncreated=1\nsource.id=source-id\nsource.servers=a1:9092\nprefix=\ntopics=orders\n";
+    clusters.records.put("prod", MirrorRecord.parse("prod", text));
+
+    assertThat(apply("prod", "a1:9092", "", ORDERS).drift()).isEqualTo(Drift.NONE);
+    assertThat(stored().text()).isEqualTo(text);
+  }
+
+  private void deleteTheRecord(Map<String, String> moreSettings) {
+    install();
+    clusters.records.clear();
+    Map<String, String> settings = new TreeMap<>(moreSettings);
+    settings.putAll(Map.of("topics", "orders", "source.cluster.bootstrap.servers", "a1:9092"));
+    machine.connect.put("mirror-prod-messages", settings, ConnectorState.State.RUNNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, source-id", "true, unknown"})
+  void aDeletedRecordIsMadeFromTheConnector(boolean isSourceGone, String id) {
+    deleteTheRecord(Map.of());
+    clusters.isSourceGone = isSourceGone;
+
+    assertThat(apply("prod", "a1:9092", "", ORDERS).error()).isNull();
+
+    assertThat(stored().origin()).isEqualTo(new MirrorRecord.Origin(id, "a1:9092"));
+    assertThat(stored().topicIds()).as("a topic may have been created again since").isEmpty();
+  }
+
+  @Test
+  void aDeletedRecordAdmitsNoOtherSourceNameOrTopicWithMessages() {
+    deleteTheRecord(Map.of());
+    clusters.topicsWithMessages.addAll(List.of("audit", "prod.orders"));
+
+    assertThat(apply("prod", "c1:9092", "", ORDERS).error()).contains("of its own in orders:");
+    assertThat(apply("prod", "a1:9092", "prod.", ORDERS).error()).contains("names has changed");
+    assertThat(apply("prod", "a1:9092", "", List.of("orders", "audit")).error())
+        .contains("of its own in audit:");
+  }
+
+  @Test
+  void theRecordThatARemovalHasDeletedStaysDeleted() {
+    deleteTheRecord(Map.of(ConnectorState.RETIRED, "true"));
+
+    assertThat(apply("prod", "a1:9092", "", ORDERS).error()).contains("of its own in orders:");
   }
 
   @Test

@@ -61,6 +61,18 @@ final class MirrorSites {
    * clusters.
    */
   RunningCommand start(HostsYaml site, String... arguments) {
+    return start(site, "json", List.of(arguments));
+  }
+
+  /** Runs a command with the output that an operator reads, and prints that. */
+  CommandOutput runAsText(HostsYaml site, String... arguments) {
+    CommandOutput output = start(site, "text", List.of(arguments)).await(LONGEST);
+    System.out.printf(
+        "%s: %d s%n%s%n", String.join(" ", arguments), output.millis() / 1000, output);
+    return output;
+  }
+
+  private RunningCommand start(HostsYaml site, String output, List<String> arguments) {
     try {
       for (HostsYaml each : List.of(prod, standby)) {
         Path next = Files.copy(each.write(), folder.resolve("next"));
@@ -71,7 +83,7 @@ final class MirrorSites {
     }
     return Groundwork.start(
         Stream.concat(
-                Stream.of(arguments), Stream.of("-i", file(site).toString(), "--output", "json"))
+                arguments.stream(), Stream.of("-i", file(site).toString(), "--output", output))
             .toArray(String[]::new));
   }
 

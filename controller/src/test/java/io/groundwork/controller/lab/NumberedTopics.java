@@ -130,12 +130,14 @@ final class NumberedTopics {
 
   /** Deletes the messages before a number, as retention does. */
   void expire(String topic, int number) throws ExecutionException, InterruptedException {
+    deleteBefore(topic, offset(topic, number));
+  }
+
+  /** Does the same by offset, for messages that another client has written. */
+  void deleteBefore(String topic, long offset) throws ExecutionException, InterruptedException {
     try (Admin admin = Admin.create(client)) {
       admin
-          .deleteRecords(
-              Map.of(
-                  new TopicPartition(topic, 0),
-                  RecordsToDelete.beforeOffset(offset(topic, number))))
+          .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset)))
           .all()
           .get();
     }

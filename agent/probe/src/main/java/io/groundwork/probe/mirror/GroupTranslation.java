@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the positions of the selected groups in the target, some partitions for each query. */
 record GroupTranslation(MirrorSelection selection, ClusterClient target) {
@@ -59,6 +58,7 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
     Set<String> compacted = compacted(source, topics.keySet());
     Set<String> compactedHere = compacted(target, copies.keySet());
     CopyEnds ends = new CopyEnds(new MirrorMakerTopics(target, selection));
+    SyncedOffsets synced = new SyncedOffsets(new MirrorMakerTopics(target, selection), readersHere);
     return page(
         targetBounds.keySet(),
         from,
@@ -90,29 +90,23 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
                       isCopying)
                   .of(offsets.values().stream().map(OffsetAndMetadata::offset).toList());
           List<GroupPosition> positions = new ArrayList<>();
-          offsets.forEach(
-              (group, offset) -> {
-                Place found = Objects.requireNonNull(places.get(offset.offset()));
-                Place place = latest != null && latest.offset() < found.offset() ? latest : found;
-                OffsetAndMetadata present = readersHere.getOrDefault(copy, Map.of()).get(group);
-                // Consumers that have moved early read again what they have read here.
-                long read =
-                    present == null || isCopying
-                        ? 0
-                        : Math.max(0, present.offset() - place.offset());
-                positions.add(
-                    position(
-                        group,
-                        copy,
-                        offset.metadata(),
-                        new Place(place.offset(), place.repeats() + read, place.basis())));
-              });
+          for (Map.Entry<String, OffsetAndMetadata> reader : offsets.entrySet()) {
+            Place found = Objects.requireNonNull(places.get(reader.getValue().offset()));
+            Place place = latest != null && latest.offset() < found.offset() ? latest : found;
+            // Consumers that have moved early read again what they have read here.
+            long read = isCopying ? 0 : synced.readSince(reader.getKey(), copy, place.offset());
+            positions.add(
+                position(
+                    reader.getKey(),
+                    copy,
+                    reader.getValue().metadata(),
+                    new Place(
+                        place.offset(), place.repeats() + read, place.skipped(), place.basis())));
+          }
+          Place first = new Place(here.start(), here.end() - here.start(), Basis.BEGINNING);
           outdated
               .getOrDefault(copy, Set.of())
-              .forEach(
-                  group ->
-                      positions.add(
-                          position(group, copy, "", place(null, OffsetPairs.NONE, here))));
+              .forEach(group -> positions.add(position(group, copy, "", first)));
           return positions;
         });
   }
@@ -210,7 +204,8 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
                 Checkpoint last = own.get(copy);
                 if (own.isEmpty() || readers.getOrDefault(copy.topic(), Set.of()).contains(group)) {
                   Place place =
-                      place(last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
+                      CheckpointPlace.of(
+                          last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
                   positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
                 } else if (takesPrecautions) {
                   positions.add(
@@ -219,23 +214,6 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
               });
           return positions;
         });
-  }
-
-  /**
-   * MirrorMaker translates by 64 pairs. All of them give a closer place, and a safer one after a
-   * crash.
-   */
-  static Place place(@Nullable Checkpoint last, OffsetPairs pairs, Bounds here) {
-    if (last == null || pairs.wasDeleted(here)) {
-      return new Place(here.start(), here.end() - here.start(), Basis.BEGINNING);
-    }
-    OffsetPairs.OffsetPair pair = pairs.before(last.source());
-    long offset = pair == null ? last.target() : pair.targetFor(last.source());
-    if (pair == null && !pairs.all().isEmpty()) {
-      offset = Math.min(offset, pairs.all().get(0).target());
-    }
-    offset = Math.max(here.start(), Math.min(here.end(), offset));
-    return new Place(offset, here.end() - offset, Basis.CHECKPOINT);
   }
 
   private static GroupPosition position(
@@ -247,6 +225,7 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
         place.offset(),
         metadata,
         place.repeats(),
+        place.skipped(),
         place.basis());
   }
 

@@ -27,6 +27,11 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
   /** The position of a group in the source, and MirrorMaker's translation of it. */
   record Checkpoint(long source, long target, String metadata) {}
 
+  /** Takes one checkpoint. */
+  interface CheckpointReader {
+    void read(String group, TopicPartition copy, Checkpoint checkpoint);
+  }
+
   /** Returns the latest pairs by the partition of the source. */
   Map<TopicPartition, OffsetPairs> pairs() throws UnansweredException, InterruptedException {
     Map<TopicPartition, OffsetPairs> pairs = new HashMap<>();
@@ -87,6 +92,16 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
   SortedMap<String, Map<TopicPartition, Checkpoint>> checkpoints(long most)
       throws UnansweredException, InterruptedException {
     SortedMap<String, Map<TopicPartition, Checkpoint>> groups = new TreeMap<>();
+    readCheckpoints(
+        most,
+        (group, copy, checkpoint) ->
+            groups.computeIfAbsent(group, name -> new HashMap<>()).put(copy, checkpoint));
+    return groups;
+  }
+
+  /** Passes the checkpoints of the selected groups to a reader, oldest first. */
+  void readCheckpoints(long most, CheckpointReader reader)
+      throws UnansweredException, InterruptedException {
     read(
         last(selection.checkpointsTopic(), most),
         (key, value) -> {
@@ -97,12 +112,10 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
                 selection.checkpointsTopic() + " has an unknown format");
           }
           if (selection.hasGroup(group) && selection.writes(partition.topic())) {
-            groups
-                .computeIfAbsent(group, name -> new HashMap<>())
-                .put(partition, new Checkpoint(value.getLong(), value.getLong(), text(value)));
+            reader.read(
+                group, partition, new Checkpoint(value.getLong(), value.getLong(), text(value)));
           }
         });
-    return groups;
   }
 
   /** Returns a number that grows whenever the mirror has received something from its source. */

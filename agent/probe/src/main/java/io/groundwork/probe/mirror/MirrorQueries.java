@@ -62,7 +62,7 @@ public record MirrorQueries(QueryDeadline deadline) {
       throws UnansweredException, InterruptedException {
     String servers = query.source().servers();
     if (!hasOpenPort(servers)) {
-      return new MirrorAnswer.Silence("no connection to " + servers + " can be opened");
+      return new MirrorAnswer.Silence("no connection to " + servers + " can be opened", false);
     }
     return in(
         query.source(),
@@ -70,7 +70,8 @@ public record MirrorQueries(QueryDeadline deadline) {
           if (!source.succeeds(
               source.admin().describeCluster().clusterId(), "logging in", TimeoutException.class)) {
             return new MirrorAnswer.Silence(
-                servers + " accepts connections, but does not answer in the expected protocol");
+                servers + " accepts connections, but does not answer in the expected protocol",
+                true);
           }
           Map<String, String> ids = new TreeMap<>();
           source.topics(query.selection()::hasTopic).values().stream()

@@ -82,6 +82,23 @@ record OffsetPairs(List<OffsetPair> all) {
   }
 
   /**
+   * Returns the lowest offset of the target that the message at an offset of the source can have.
+   * The next pair narrows it, because no more messages lie before that than offsets of the source.
+   *
+   * @param pair the result of {@link #before}
+   */
+  long lowestCopy(OffsetPair pair, long offset) {
+    long lowest = pair.targetFor(offset);
+    int next = all.lastIndexOf(pair) + 1;
+    if (next < all.size()
+        && all.get(next).source() >= offset
+        && all.get(next).gapSince(pair) >= 0) {
+      return Math.max(lowest, all.get(next).target() - (all.get(next).source() - offset));
+    }
+    return lowest;
+  }
+
+  /**
    * Returns at most how many messages the source has deleted before they were copied.
    *
    * <p>The mirror jumps over them without an error, which leaves a gap between two pairs. So do

@@ -32,8 +32,13 @@ final class OffsetTranslation {
    * An offset in the target.
    *
    * @param repeats the most messages from there on that a group does not need
+   * @param skipped the most messages that it needs, and that the target lacks
    */
-  record Place(long offset, long repeats, Basis basis) {}
+  record Place(long offset, long repeats, long skipped, Basis basis) {
+    Place(long offset, long repeats, Basis basis) {
+      this(offset, repeats, 0, basis);
+    }
+  }
 
   private final BackwardReader source;
   private final BackwardReader target;
@@ -48,6 +53,7 @@ final class OffsetTranslation {
   private long position;
   private long passed;
   private long paired;
+  private long unpaired;
   private boolean isUnknown;
   private boolean hasTooManyKeys;
   private boolean isExhausted;
@@ -72,7 +78,8 @@ final class OffsetTranslation {
         // Each step pairs one message.
       }
       if (isExhausted) {
-        places.put(offset, beginning(paired, hasTooManyKeys ? Basis.BEGINNING : Basis.INCOMPLETE));
+        places.put(
+            offset, hasTooManyKeys ? beginning(paired, Basis.BEGINNING) : incomplete(offset));
       } else if (offset < source.start() && target.peek(0) != null) {
         // The target still has messages that the source has deleted, and some may be unread.
         places.put(offset, beginning(paired, Basis.BEGINNING));
@@ -97,6 +104,15 @@ final class OffsetTranslation {
 
   private Place beginning(long needed, Basis basis) {
     return new Place(target.start(), passed + target.left() - needed, basis);
+  }
+
+  /** Counts the messages from an offset on that have no partner. */
+  private Place incomplete(long offset) throws UnansweredException {
+    while (source.take(offset) != null) {
+      unpaired++;
+    }
+    Place first = beginning(paired, Basis.INCOMPLETE);
+    return new Place(first.offset(), first.repeats(), unpaired, Basis.INCOMPLETE);
   }
 
   /** Pairs the next message at or after an offset. Returns false if there is nothing to pair. */
@@ -126,6 +142,7 @@ final class OffsetTranslation {
       passed++;
     }
     isExhausted = true;
+    unpaired++;
     return false;
   }
 

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -20,13 +19,12 @@ import org.apache.kafka.common.TopicPartition;
  */
 record OwnMessages(MirrorSelection selection, MirrorProgress progress, ClusterClient target) {
   /**
-   * @param expression matches the topics of the source that the mirror copies now; they are skipped
+   * @param copied what the mirror copies now; these topics are skipped
    */
-  MirrorAnswer.Topics find(String expression) throws UnansweredException, InterruptedException {
-    Pattern copied = Pattern.compile(expression);
+  MirrorAnswer.Topics find(MirrorSelection copied)
+      throws UnansweredException, InterruptedException {
     var resumed =
-        target.topics(
-            topic -> selection.writes(topic) && !copied.matcher(original(topic)).matches());
+        target.topics(topic -> selection.writes(topic) && !copied.hasTopic(original(topic)));
     Map<TopicPartition, OffsetPair> pairs =
         new MirrorMakerTopics(target, selection).lastPairs(Long.MAX_VALUE);
     Set<String> found = new HashSet<>();

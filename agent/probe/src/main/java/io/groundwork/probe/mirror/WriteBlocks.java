@@ -77,41 +77,58 @@ public record WriteBlocks(Admin admin, QueryDeadline deadline) {
   public Answer set(String name, MirrorSelection selection)
       throws UnansweredException, InterruptedException {
     List<AclBinding> operators = without(entries());
+    Set<String> denied = patterns(selection);
     List<ResourcePattern> patterns =
-        patterns(selection).stream()
+        denied.stream()
+            .map(WriteBlocks::resource)
             .filter(each -> !operators.contains(denial(each, EVERYONE)))
             .toList();
     for (String user : List.of(LABEL + name, EVERYONE)) {
       List<AclBinding> entries = patterns.stream().map(pattern -> denial(pattern, user)).toList();
       Void unused = AdminFutures.get(admin.createAcls(entries).all(), "denying writes", deadline);
     }
-    return new Answer.Text("no user may write to " + NameSample.of(selection.topics().all()));
+    return new Answer.Text("no user may write to " + NameSample.of(denied));
+  }
+
+  public MirrorAnswer.BlockScope scope(MirrorSelection selection)
+      throws UnansweredException, InterruptedException {
+    Set<String> denied = patterns(selection);
+    NamePatterns covered = new NamePatterns(List.copyOf(denied));
+    return new MirrorAnswer.BlockScope(
+        NameSample.of(denied),
+        NameSample.of(
+            selection.topics().all().stream()
+                .filter(each -> selection.hasTopic(each) && !covered.matches(each))
+                .toList()));
   }
 
   /**
-   * A pattern that also has topics which are not copied, such as Connect's, is replaced by names.
+   * An ACL has no exceptions. So a pattern that also has topics which are not copied, such as
+   * Connect's or the excluded ones, is replaced by names.
    */
-  private List<ResourcePattern> patterns(MirrorSelection selection)
+  private Set<String> patterns(MirrorSelection selection)
       throws UnansweredException, InterruptedException {
     Set<String> topics = AdminFutures.get(admin.listTopics().names(), "listing topics", deadline);
     Set<String> patterns = new TreeSet<>();
     for (String pattern : selection.topics().all()) {
-      List<String> matching =
-          topics.stream().filter(new NamePatterns(List.of(pattern))::matches).toList();
-      if (pattern.equals("*") || !matching.stream().allMatch(selection::hasTopic)) {
+      NamePatterns own = new NamePatterns(List.of(pattern));
+      List<String> matching = topics.stream().filter(own::matches).toList();
+      if (pattern.equals("*")
+          || own.overlaps(selection.exclude())
+          || !matching.stream().allMatch(selection::hasTopic)) {
         matching.stream().filter(selection::hasTopic).forEach(patterns::add);
       } else {
         patterns.add(pattern);
       }
     }
-    return patterns.stream()
-        .map(
-            each ->
-                new ResourcePattern(
-                    ResourceType.TOPIC,
-                    NamePatterns.stem(each),
-                    NamePatterns.isPrefix(each) ? PatternType.PREFIXED : PatternType.LITERAL))
-        .toList();
+    return patterns;
+  }
+
+  private static ResourcePattern resource(String pattern) {
+    return new ResourcePattern(
+        ResourceType.TOPIC,
+        NamePatterns.stem(pattern),
+        NamePatterns.isPrefix(pattern) ? PatternType.PREFIXED : PatternType.LITERAL);
   }
 
   /** Keeps a denial that another block needs, too. */

@@ -2,6 +2,8 @@ package io.groundwork.probe.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer.Flaw;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -18,13 +20,11 @@ class ClusterComparisonTest {
           .pair("orders", 9, 9)
           .checkpoint("shop", "orders", 10, 10);
 
+  private MirrorSelection selection = FakeCluster.selection("", "*");
+
   private Map<Flaw, NameSample> flaws() throws UnansweredException, InterruptedException {
     return new ClusterComparison(
-            FakeCluster.selection("", "*"),
-            Map.of(),
-            new MirrorProgress(),
-            source.client(),
-            target.client())
+            selection, Map.of(), new MirrorProgress(), source.client(), target.client())
         .compare()
         .flaws();
   }
@@ -77,5 +77,9 @@ class ClusterComparisonTest {
     target.write("audit", 0, 5).pair("audit", 4, 4);
 
     assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_RECREATED, "audit"));
+    selection =
+        selection.withTopics(
+            new NamePatterns(List.of("*", "audit")), new NamePatterns(List.of("audit")));
+    assertThat(flaws()).as("once it is excluded").isEmpty();
   }
 }

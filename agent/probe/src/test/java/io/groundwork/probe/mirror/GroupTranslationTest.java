@@ -2,7 +2,9 @@ package io.groundwork.probe.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.util.List;
@@ -35,7 +37,11 @@ class GroupTranslationTest {
         .map(
             each ->
                 "%s at %s of %s repeats %s"
-                    .formatted(each.group(), each.offset(), each.topic(), each.repeats()))
+                        .formatted(each.group(), each.offset(), each.topic(), each.repeats())
+                    + (each.skipped() == 0
+                        ? ""
+                        : (each.basis() == Basis.INCOMPLETE ? " skips " : " may skip ")
+                            + each.skipped()))
         .toList();
   }
 
@@ -92,14 +98,76 @@ class GroupTranslationTest {
   }
 
   @Test
-  void withoutTheSourceAGroupSkipsNothingInACopyThatWasCreatedAgain()
+  void withoutTheSourceAGroupReadsAllOfACopyThatWasCreatedAgain()
       throws UnansweredException, InterruptedException {
     target
         .pair("orders", 5000, 5000)
         .checkpoint("shop", "prod.orders", 5000, 5000)
         .pair("orders", 6000, 0);
 
-    assertThat(withoutSource()).containsExactly("shop at 0 of prod.orders repeats 10");
+    assertThat(withoutSource()).containsExactly("shop at 0 of prod.orders repeats 10 skips 1000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 7, shop at 7 of prod.orders repeats 3 skips 4",
+    "3, 3, shop at 3 of prod.orders repeats 7",
+    "3, 10, shop at 10 of prod.orders repeats 0 skips 7",
+    "10, 10, shop at 10 of prod.orders repeats 0"
+  })
+  void withoutTheSourceUnreadMessagesThatRetentionHasDeletedAreCounted(
+      int read, int expired, String position) throws UnansweredException, InterruptedException {
+    target.checkpoint("shop", "prod.orders", read, 1).expire("prod.orders", expired);
+
+    assertThat(withoutSource()).containsExactly(position);
+  }
+
+  @Test
+  void withoutTheSourceAGroupWithoutACheckpointMaySkipAllThatIsDeleted()
+      throws UnansweredException, InterruptedException {
+    target.expire("prod.orders", 4);
+
+    assertThat(withoutSource("shop"))
+        .containsExactly("shop at 4 of prod.orders repeats 6 may skip 4");
+  }
+
+  @Test
+  void unreadMessagesThatOnlyTheSourceHasAreCountedForEachGroup()
+      throws UnansweredException, InterruptedException {
+    source.commit("far", "orders", 1).commit("near", "orders", 5).commit("on", "orders", 7);
+    target.expire("prod.orders", 7);
+
+    assertThat(planned())
+        .containsExactly(
+            "far at 7 of prod.orders repeats 0 skips 6",
+            "near at 7 of prod.orders repeats 0 skips 2",
+            "on at 7 of prod.orders repeats 0");
+  }
+
+  @Test
+  void theOffsetThatMirrorMakerLeftBeforeARewindIsNoRepeat()
+      throws UnansweredException, InterruptedException {
+    source.commit("shop", "orders", 2);
+    // MirrorMaker notes the rewind, and never lowers the committed offset.
+    target
+        .checkpoint("shop", "prod.orders", 9, 9)
+        .checkpoint("shop", "prod.orders", 2, 1)
+        .commit("shop", "prod.orders", 9);
+
+    assertThat(planned()).containsExactly("shop at 2 of prod.orders repeats 0");
+  }
+
+  @Test
+  void noGroupIsSetInAnExcludedTopic() throws UnansweredException, InterruptedException {
+    source.write("audit", 0, 5).commit("shop", "audit", 5).commit("shop", "orders", 10);
+    target
+        .write("prod.audit", 50, 55)
+        .checkpoint("shop", "prod.audit", 5, 5)
+        .checkpoint("shop", "prod.orders", 10, 10);
+    selection = selection.withTopics(selection.topics(), new NamePatterns(List.of("audit")));
+
+    assertThat(planned()).containsExactly("shop at 10 of prod.orders repeats 0");
+    assertThat(withoutSource()).containsExactly("shop at 10 of prod.orders repeats 0");
   }
 
   @Test

@@ -17,7 +17,7 @@ class OffsetPairsTest {
 
   /** The checkpoint's own translation is the worst: the end of the target. */
   private static Place place(SimulatedMirror mirror, long offset) {
-    return GroupTranslation.place(
+    return CheckpointPlace.of(
         new Checkpoint(offset, mirror.targetEnd, ""),
         new OffsetPairs(mirror.pairs),
         new ClusterClient.Bounds(0, mirror.targetEnd));
@@ -35,6 +35,26 @@ class OffsetPairsTest {
 
         assertThat(skipped).as("seed %d, offset %d", seed, offset).isEmpty();
         assertThat(place.repeats()).isEqualTo(mirror.readFrom(place.offset()).size());
+      }
+    }
+  }
+
+  @Test
+  void noGroupSkipsMoreDeletedMessagesThanAnnounced() {
+    for (long seed = 0; seed < SEEDS / 4; seed++) {
+      SimulatedMirror mirror = new SimulatedMirror(seed, 20, false).copy((int) (seed % 3), false);
+      var here = new ClusterClient.Bounds(mirror.targetEnd * (seed % 10) / 10, mirror.targetEnd);
+      for (long offset : mirror.groupOffsets()) {
+        Place place =
+            CheckpointPlace.of(
+                new Checkpoint(offset, mirror.targetEnd, ""), new OffsetPairs(mirror.pairs), here);
+        Set<Long> skipped = mirror.originsFrom(0);
+        skipped.removeAll(mirror.originsFrom(place.offset()));
+        skipped.removeIf(origin -> origin < offset);
+
+        assertThat(place.skipped())
+            .as("seed %d, offset %d", seed, offset)
+            .isGreaterThanOrEqualTo(skipped.size());
       }
     }
   }

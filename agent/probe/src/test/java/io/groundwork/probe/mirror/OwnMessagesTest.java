@@ -2,6 +2,8 @@ package io.groundwork.probe.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.util.List;
@@ -13,15 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OwnMessagesTest {
   private final FakeCluster target = new FakeCluster();
 
-  /** The mirror copies orders now, and has stored the position 1009 in audit. */
+  /** The mirror excludes audit and new now, and has stored the position 1009 in audit. */
   private List<String> found() throws UnansweredException, InterruptedException {
     var position =
         new ConnectAnswer.Position(
             Map.of("topic", "audit", "partition", "0"), Map.of("offset", "1009"));
     MirrorProgress progress =
         new MirrorProgress().add(new ConnectAnswer.Offsets(List.of(position)));
-    return new OwnMessages(FakeCluster.selection("prod."), progress, target.client())
-        .find("orders")
+    MirrorSelection all = FakeCluster.selection("prod.");
+    return new OwnMessages(all, progress, target.client())
+        .find(all.withTopics(all.topics(), new NamePatterns(List.of("audit", "new"))))
         .names()
         .first();
   }

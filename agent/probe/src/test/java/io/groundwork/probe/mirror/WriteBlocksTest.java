@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.WriteBlock;
+import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import java.lang.reflect.Proxy;
@@ -32,6 +33,8 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteBlocksTest {
   private final Set<AclBinding> entries = new HashSet<>();
@@ -115,5 +118,29 @@ class WriteBlocksTest {
     set("all", "*");
 
     assertThat(denied()).containsExactly("orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "*, other, orders, *",
+    "ord*, other, ord*, ''",
+    "ord*, orders-test, orders, ord*",
+    "ord*, orders, '', ord*",
+    "groundwork-*, other, '', groundwork-*",
+    "orders, orders, '', ''"
+  })
+  void theScopeNamesWhatIsDeniedAndWhereNewTopicsAreNot(
+      String topics, String exclude, String covered, String open)
+      throws UnansweredException, InterruptedException {
+    MirrorSelection selection =
+        MirrorSelection.named("prod")
+            .withTopics(new NamePatterns(List.of(topics)), new NamePatterns(List.of(exclude)));
+
+    MirrorAnswer.BlockScope scope = blocks.scope(selection);
+    blocks.set("all", selection);
+
+    assertThat(scope.denied()).hasToString(covered);
+    assertThat(scope.open()).hasToString(open);
+    assertThat(denied()).isEqualTo(scope.denied().first());
   }
 }

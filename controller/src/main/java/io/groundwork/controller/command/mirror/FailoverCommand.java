@@ -21,7 +21,9 @@ import picocli.CommandLine.ParentCommand;
       "",
       "If the source is lost, use --gone. The groups then continue at their last checkpoints and repeat some messages. What was not copied is lost.",
       "",
-      "After an error or Ctrl-C before the mirror stops, writing is allowed again. After that, and after a crash, the same command continues."
+      "The mirror in the inventory must be the installed one; a refusal names the lines to restore. To leave a topic out, name it in the mirror's exclude, and run install. With --gone, no install is needed.",
+      "",
+      "After an error or Ctrl-C before the mirror stops, writing is allowed again. After that, and after a crash, the same command continues. Once the fail-over is complete, it names the skipped and late messages again."
     },
     footer = {
       "",

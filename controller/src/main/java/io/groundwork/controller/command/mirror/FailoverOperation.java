@@ -6,8 +6,12 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverPhases;
+import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverReport;
+import io.groundwork.controller.component.kafkaconnect.mirrors.InstalledMirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorDifferences;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.engine.Operation;
@@ -20,8 +24,10 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,26 +51,21 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
     review.identify(run.hosts());
     Workers workers = run.workers();
     Mirror mirror =
-        new Mirror(
-            ListedMirror.named(inventory, name)
-                .orElseThrow(
-                    () -> MirrorRun.unknown(inventory, name, "the inventory has no such mirror")),
-            workers);
+        new Mirror(ListedMirror.named(inventory, name).orElseThrow(() -> unlisted(run)), workers);
     try {
-      MirrorRecord stored =
-          mirror
-              .stored(context.sessionPool())
+      InstalledMirror installed =
+          InstalledMirror.read(workers, name, context.sessionPool())
               .orElseThrow(
                   () -> run.refuse("it is not installed", "Run 'groundwork install' first."));
-      Failover earlier = stored.failover();
+      Failover earlier = installed.stored().failover();
       if (earlier != null && earlier.isComplete()) {
-        run.note(
-            "nothing to do: the mirror "
-                + name
-                + " has failed over at "
-                + Mirror.time(earlier.millis()));
+        repeat(run, review, mirror, installed, earlier);
+      } else if (!installed.isRecorded() && installed.isRetired()) {
+        throw run.refuse(
+            "a fail-over or a removal has stopped it for good, and its record is deleted; the groups may have read on here, so they keep their offsets",
+            "Run 'groundwork remove --mirror " + name + "'.");
       } else {
-        failOver(run, review, mirror, stored);
+        failOver(run, review, mirror, installed);
       }
     } catch (IOException e) {
       throw run.unanswered(e);
@@ -79,6 +80,48 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
           .ifPresent(text -> context.report(new Event.Endpoint(Broker.NAME, text)));
     }
     run.markComplete();
+  }
+
+  private InvalidInputException unlisted(MirrorRun run) {
+    String why = "the inventory has no such mirror";
+    try {
+      InstalledMirror installed =
+          InstalledMirror.read(run.workers(), name, run.context().sessionPool()).orElse(null);
+      if (installed != null) {
+        return new InvalidInputException(
+            "mirror " + name,
+            why + ", but the cluster has",
+            "In kafka-connect.mirrors, restore "
+                + installed.lines()
+                + ". If the source has encryption, restore from with its inventory and user.");
+      }
+    } catch (IOException e) {
+      why += ", and the cluster cannot be asked for it: " + e.getMessage();
+    }
+    return MirrorRun.unknown(run.hosts().inventory(), name, why);
+  }
+
+  /** Leaves the groups alone, names the losses again, and stores further late messages. */
+  private void repeat(
+      MirrorRun run,
+      ChangeReview review,
+      Mirror mirror,
+      InstalledMirror installed,
+      Failover earlier) {
+    FailoverReport report = new FailoverReport(name, earlier);
+    run.note("nothing to do: the mirror " + name + " has " + report.summary());
+    try {
+      report = report.recounted(mirror, installed, run.context().sessionPool());
+    } catch (IOException e) {
+      run.note("the former source was not asked for later messages: " + e.getMessage());
+    }
+    report.losses().forEach(run.context()::report);
+    if (!dryRun && !report.failover().equals(earlier)) {
+      review.require(
+          run.hosts(), hosts -> new Intent(ClusterPlan.join(hosts, List.of()), List.of()));
+      review.confirm(consent);
+      run.apply(new FailoverPhases(mirror, installed.stored()).complete(report.failover()));
+    }
   }
 
   private static Optional<String> passwordPort(Inventory inventory) {
@@ -99,11 +142,20 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
                 + " (with a password; 'groundwork client' writes each user's files for this cluster)");
   }
 
-  private void failOver(MirrorRun run, ChangeReview review, Mirror mirror, MirrorRecord stored)
+  private void failOver(
+      MirrorRun run, ChangeReview review, Mirror listed, InstalledMirror installed)
       throws IOException {
+    MirrorRecord stored = installed.stored();
     Failover earlier = stored.failover();
     Kind effective = earlier == null || kind == Kind.GONE ? kind : earlier.kind();
-    List<Finding> findings = findings(run, mirror, stored, effective);
+    List<Finding> findings =
+        new ArrayList<>(
+            new MirrorDifferences(listed, installed, effective)
+                .findings(run.context().sessionPool()));
+    Mirror mirror = listed.as(installed, listed.selection().exclude());
+    if (findings.stream().noneMatch(RunContext::isError)) {
+      findings.addAll(readiness(run, mirror, stored, effective));
+    }
     review.require(
         run.hosts(),
         hosts ->
@@ -128,13 +180,9 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
     run.report("Fail-over", dryRun, "copying", "failed over");
   }
 
-  private List<Finding> findings(MirrorRun run, Mirror mirror, MirrorRecord stored, Kind effective)
+  private List<Finding> readiness(MirrorRun run, Mirror mirror, MirrorRecord stored, Kind effective)
       throws IOException {
     MirrorReadiness readiness = new MirrorReadiness(mirror, run.context().sessionPool());
-    List<Finding> edited = readiness.ofChangedNames(stored);
-    if (!edited.isEmpty()) {
-      return edited;
-    }
     Failover earlier = stored.failover();
     if (effective == Kind.PLANNED) {
       return readiness.beforeFailover(stored);

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command.mirror;
 
+import io.groundwork.agent.mirror.FailoverOutcome;
+import io.groundwork.agent.mirror.FailoverOutcome.Count;
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover;
@@ -9,12 +11,10 @@ import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverPhases;
+import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverReport;
 import io.groundwork.controller.component.kafkaconnect.mirrors.GroupCosts;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
-import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,17 +52,15 @@ final class FailoverSequence {
 
   /** Says what a fail-over now would cost, and what it would wait for. */
   void rehearse() throws IOException {
+    excluded().forEach(run::note);
     GroupCosts withoutSource = new GroupCosts(mirror.checkpoints(nodeQueries));
     if (kind == Kind.GONE) {
-      reportLastCopy();
+      noteLastCopy(lastCopy());
       reportCheckpoints(withoutSource);
       return;
     }
     Inventory source = earlier == null ? mirror.listed().sourceWithRights().orElse(null) : null;
-    if (source != null) {
-      SourceRun.rehearse(run, source, phases.blockName());
-    }
-    run.note(blockSentence(source));
+    run.note(source == null ? withoutBlock() : SourceRun.rehearse(run, source, block()));
     FailoverPhases.obstacles(mirror.clients(FailoverPhases.WATCHED, nodeQueries))
         .forEach(each -> run.note("it would wait until you " + each));
     GroupCosts costs = new GroupCosts(mirror.translate(earlier == null, nodeQueries));
@@ -90,8 +89,7 @@ final class FailoverSequence {
     } else if (earlier == null) {
       planned(confirm);
     } else {
-      confirm.accept(
-          List.of("The fail-over of the mirror " + mirror.name() + " will be completed."));
+      ask(confirm, "The fail-over of the mirror " + mirror.name() + " will be completed.");
       begin();
       run.apply(phases.stop(), phases.standstill());
       finish(mirror.translate(false, nodeQueries));
@@ -100,45 +98,50 @@ final class FailoverSequence {
 
   private void planned(Consumer<List<String>> confirm) throws IOException {
     Inventory source = mirror.listed().sourceWithRights().orElse(null);
-    Runnable ask =
-        () ->
-            confirm.accept(
-                List.of(
-                    blockSentence(source),
-                    "The mirror "
-                        + mirror.name()
-                        + " will stop for good, and the groups get their positions in this cluster."));
+    Consumer<String> ask =
+        block -> {
+          ask(
+              confirm,
+              block,
+              "The mirror "
+                  + mirror.name()
+                  + " will stop for good, and the groups get their positions in this cluster.");
+          run.note(block);
+        };
     List<GroupPosition> positions;
     if (source == null) {
-      ask.run();
-      run.note(blockSentence(null));
+      ask.accept(withoutBlock());
       positions = proveAndBegin();
     } else {
-      positions =
-          SourceRun.whileBlocked(
-              run,
-              source,
-              new SourceRun.Block(phases.blockName(), mirror.selection(), this::mayHaveBegun),
-              ask,
-              this::proveAndBegin);
+      positions = SourceRun.whileBlocked(run, source, block(), ask, this::proveAndBegin);
     }
     run.apply(phases.stop());
     finish(positions);
   }
 
-  private String blockSentence(@Nullable Inventory source) {
-    if (source == null) {
-      return earlier != null
-          ? "The mirror has stopped already."
-          : "Groundwork does not manage the rights of the source: keep its producers stopped yourself.";
-    }
-    return "Writing to "
-        + NameSample.of(mirror.selection().topics().all())
-        + " will be denied in "
-        + source.cluster()
-        + (SecuritySettings.wanted(source).isPlain()
-            ? ", except to clients without encryption."
-            : ".");
+  private void ask(Consumer<List<String>> confirm, String... sentences) {
+    confirm.accept(
+        Stream.concat(Stream.of(sentences), excluded()).filter(each -> !each.isEmpty()).toList());
+  }
+
+  private Stream<String> excluded() {
+    List<String> names = mirror.selection().exclude().all();
+    return names.isEmpty()
+        ? Stream.of()
+        : Stream.of(
+            "The fail-over leaves out "
+                + NameSample.of(names)
+                + ": no group gets an offset there.");
+  }
+
+  private SourceRun.Block block() {
+    return new SourceRun.Block(phases.blockName(), mirror.selection(), this::mayHaveBegun);
+  }
+
+  private String withoutBlock() {
+    return earlier != null
+        ? "The mirror has stopped already."
+        : "Groundwork does not manage the rights of the source: keep its producers stopped yourself.";
   }
 
   /**
@@ -164,22 +167,26 @@ final class FailoverSequence {
   }
 
   private void requireComplete(GroupCosts costs) {
-    if (!costs.incomplete().isEmpty()) {
+    Count skipped = costs.skipped();
+    if (!skipped.places().isEmpty()) {
       throw run.refuse(
-          "this cluster lacks messages that groups have not read: " + costs.incomplete(),
-          "Let these groups read on in the source, or take them out of the mirror's groups. Check the retention here.");
+          "this cluster lacks messages that groups have not read, " + FailoverReport.upTo(skipped),
+          "Let these groups read on in the source. Or add the topics to the mirror's exclude, or take the groups out of its groups, and run install. Check the retention here.");
     }
   }
 
   private void withoutSource(Consumer<List<String>> confirm) throws IOException {
-    reportLastCopy();
+    Long lastCopy = lastCopy();
+    noteLastCopy(lastCopy);
+    Count skipped = new GroupCosts(mirror.checkpoints(nodeQueries)).skipped();
     long asked = run.context().runInputs().ticker().nanos();
-    confirm.accept(
-        List.of(
-            "Messages that were not copied will be lost to this cluster, and the mirror "
-                + mirror.name()
-                + " will stop for good.",
-            "Make sure that the source is down, and not only cut off from " + mirror.host() + "."));
+    ask(
+        confirm,
+        "Messages that were not copied will be lost to this cluster, and the mirror "
+            + mirror.name()
+            + " will stop for good.",
+        skipped.messages() == 0 ? "" : "Groups will skip " + FailoverReport.upTo(skipped) + ".",
+        "Make sure that the source is down, and not only cut off from " + mirror.host() + ".");
     if (earlier == null && run.context().runInputs().ticker().nanos() - asked > FRESH.toNanos()) {
       run.context()
           .stopAtError(new MirrorReadiness(mirror, nodeQueries).beforeFailoverWithoutSource());
@@ -188,17 +195,26 @@ final class FailoverSequence {
     begin();
     run.apply(phases.stop());
     List<GroupPosition> positions = mirror.checkpoints(nodeQueries);
+    Long newest = lastCopy();
+    if (!Objects.equals(newest, lastCopy)) {
+      noteLastCopy(newest);
+    }
     setGroups(positions);
-    reportCheckpoints(new GroupCosts(positions));
+    GroupCosts costs = new GroupCosts(positions);
+    reportCheckpoints(costs);
+    complete(costs, null, newest);
     run.note(
         "if the source returns, nothing is copied from it, but it accepts writes: keep clients away from it");
   }
 
-  private void reportLastCopy() throws IOException {
-    Long newest = mirror.copies(Duration.ZERO, nodeQueries).newestMillis();
+  private @Nullable Long lastCopy() throws IOException {
+    return mirror.copies(Duration.ZERO, nodeQueries).newestMillis();
+  }
+
+  private void noteLastCopy(@Nullable Long newest) {
     run.note(
         newest == null
-            ? "no message has been copied"
+            ? "the time of the last copied message is unknown: this cluster has none that MirrorMaker has noted"
             : "the last copied message is from "
                 + Instant.ofEpochMilli(newest)
                 + "; later ones are not in this cluster");
@@ -231,49 +247,40 @@ final class FailoverSequence {
   }
 
   private void setGroups(List<GroupPosition> positions) {
-    run.apply(phases.setGroups(positions, Objects.requireNonNull(begun)).toArray(Phase[]::new));
+    run.apply(phases.setGroups(positions).toArray(Phase[]::new));
   }
 
   private void finish(List<GroupPosition> positions) {
     setGroups(positions);
     GroupCosts costs = new GroupCosts(positions);
     report(costs);
-    if (!costs.incomplete().isEmpty()) {
-      report(
-          Level.ERROR,
-          "this cluster lacks messages that groups have not read: " + costs.incomplete(),
-          "they begin at its first offset",
-          "Read these messages in the source.");
-    }
-    reportLateMessages();
+    complete(costs, lateMessages(), null);
   }
 
   /** Where nothing blocks the source, a producer may have written after the last look. */
-  private void reportLateMessages() {
+  private @Nullable Count lateMessages() {
     try {
-      MirrorAnswer.Backlog late = mirror.backlog(nodeQueries);
-      if (late.messages() > 0) {
-        report(
-            Level.ERROR,
-            "the source has received "
-                + Mirror.messages(late.messages())
-                + " in "
-                + late.topics()
-                + " since the mirror stopped",
-            "they are not in this cluster",
-            "Move their producers, and send these messages again.");
-      }
+      return mirror.late(nodeQueries);
     } catch (IOException e) {
-      report(
-          Level.WARNING,
-          "the source was not asked for messages that came after the stop",
-          String.valueOf(e.getMessage()),
-          "Make sure that no producer uses it.");
+      run.note("late messages cannot be counted: " + e.getMessage());
+      return null;
     }
   }
 
-  private void report(Level level, String seen, String why, String next) {
-    run.context()
-        .report(new Finding(null, "mirror " + mirror.name(), level, seen, why, next, false));
+  /**
+   * Stores the losses in the write that completes the fail-over, so that no later run lacks them.
+   */
+  private void complete(GroupCosts costs, @Nullable Count late, @Nullable Long lastCopy) {
+    Failover completed =
+        Objects.requireNonNull(begun)
+            .completed(
+                new FailoverOutcome(
+                    costs.skipped(),
+                    costs.unproven(),
+                    late,
+                    mirror.selection().exclude(),
+                    lastCopy));
+    run.apply(phases.complete(completed));
+    new FailoverReport(mirror.name(), completed).losses().forEach(run.context()::report);
   }
 }

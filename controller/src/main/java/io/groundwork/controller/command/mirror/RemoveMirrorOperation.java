@@ -4,6 +4,8 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverReport;
+import io.groundwork.controller.component.kafkaconnect.mirrors.InstalledMirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorRemoval;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorValidation;
@@ -16,6 +18,7 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Deletes a mirror with its positions and secrets. The copied topics and the groups stay. */
@@ -58,33 +61,40 @@ public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent con
 
   private void remove(MirrorRun run, ChangeReview review, MirrorRemoval removal)
       throws IOException {
-    MirrorRecord stored = removal.stored();
+    InstalledMirror installed =
+        InstalledMirror.read(run.workers(), name, run.context().sessionPool()).orElse(null);
+    MirrorRecord stored = installed == null ? null : installed.stored();
     MirrorRecord.Failover failover = stored == null ? null : stored.failover();
     if (failover != null && !failover.isComplete()) {
       throw run.refuse(
           "its fail-over is not complete, and the groups would never get their positions",
           "Run 'groundwork failover " + name + "' first.");
     }
+    List<String> question =
+        new ArrayList<>(List.of("The mirror " + name + " will be deleted with its positions."));
+    if (failover != null) {
+      // The removal deletes the only account of these, so they do not fail it.
+      for (Finding loss : new FailoverReport(name, failover).losses()) {
+        run.note("for the last time: " + loss.seen());
+      }
+    } else if (installed != null && !installed.isRetired()) {
+      String copying = "copies " + installed.describe() + ", and has not failed over";
+      run.note("the mirror " + name + " " + copying);
+      question.add("It " + copying + ". It cannot continue or fail over afterwards.");
+    }
     run.note(
         "stays behind: the copied topics"
             + (stored == null ? "" : " " + NameSample.of(stored.selection().copies().all()))
             + " with their messages, and the positions of the groups");
     if (run.workers().login() == Worker.Login.SCRAM) {
-      run.note(
-          "stays behind: the accounts of its connectors; with security.other_users: remove, install deletes them");
+      run.note("stays behind: the accounts of its connectors, until an install without the mirror");
     }
     if (failover != null && failover.kind() == MirrorRecord.Failover.Kind.PLANNED) {
       run.note("stays behind: the block of writes in the source, if the fail-over has set one");
     }
     List<Phase> phases = removal.phases(run.context().sessionPool());
     if (!dryRun) {
-      review.confirm(
-          consent,
-          List.of(
-              "The mirror "
-                  + name
-                  + " will be deleted with its positions."
-                  + (failover == null ? " It cannot continue or fail over afterwards." : "")));
+      review.confirm(consent, question);
       run.context().hostOutcomes().markChanged(run.workers().queried().name());
       run.apply(phases.toArray(Phase[]::new));
     }

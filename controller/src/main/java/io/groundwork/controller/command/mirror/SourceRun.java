@@ -1,9 +1,11 @@
 package io.groundwork.controller.command.mirror;
 
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.accounts.ClusterBlocks;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.OperationRunner;
 import io.groundwork.controller.engine.RunContext;
@@ -25,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -68,19 +71,41 @@ final class SourceRun {
     this.blocks = new ClusterBlocks(hosts.inventory(), brokers);
   }
 
-  /** Checks that the block could be set. */
-  static void rehearse(MirrorRun outer, Inventory source, String block) throws IOException {
-    requireKept(outer, source, block);
-    Boolean unused = within(outer, source, Access.VERIFY, run -> () -> true);
+  /** Checks that the block could be set, and says what it would deny. */
+  static String rehearse(MirrorRun outer, Inventory source, Block block) throws IOException {
+    requireKept(outer, source, block.name());
+    return within(outer, source, Access.VERIFY, run -> () -> run.describe(block));
+  }
+
+  private String describe(Block block) throws IOException {
+    MirrorAnswer.BlockScope scope = blocks.scope(block.selection(), context.sessionPool());
+    String cluster = hosts.inventory().cluster();
+    String denied =
+        scope.denied().isEmpty()
+            ? "No selected topic exists in " + cluster + ", so no writing will be denied."
+            : "Writing to %s will be denied in %s%s."
+                .formatted(
+                    scope.denied(),
+                    cluster,
+                    SecuritySettings.wanted(hosts.inventory()).isPlain()
+                        ? ", except to clients without encryption"
+                        : "");
+    return scope.open().isEmpty()
+        ? denied
+        : denied
+            + " A topic that is created there later under "
+            + scope.open()
+            + " will accept writes.";
   }
 
   /**
    * Denies writing and does the work. If that fails, writing is allowed again.
    *
-   * @param ask asks for consent, once the source has passed the review
+   * @param ask asks for consent with a sentence about the block, once the source has passed the
+   *     review
    */
   static <T> T whileBlocked(
-      MirrorRun outer, Inventory source, Block block, Runnable ask, Work<T> work)
+      MirrorRun outer, Inventory source, Block block, Consumer<String> ask, Work<T> work)
       throws IOException {
     requireKept(outer, source, block.name());
     return within(outer, source, Access.CHANGE, run -> () -> run.blocked(block, ask, work));
@@ -98,8 +123,8 @@ final class SourceRun {
     }
   }
 
-  private <T> T blocked(Block block, Runnable ask, Work<T> work) throws IOException {
-    ask.run();
+  private <T> T blocked(Block block, Consumer<String> ask, Work<T> work) throws IOException {
+    ask.accept(describe(block));
     review.confirm(UserConsent.GIVEN);
     boolean isDone = false;
     try {

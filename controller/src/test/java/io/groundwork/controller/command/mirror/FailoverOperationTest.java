@@ -11,53 +11,21 @@ import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
-import io.groundwork.controller.engine.FakeSession;
-import io.groundwork.controller.engine.Operation;
-import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
-import io.groundwork.controller.fixture.FactsBuilder;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FailoverOperationTest {
+class FailoverOperationTest extends MirrorCommands {
   private static final Answer DOWN = new Answer.Failure("it is down", true);
   private static final List<String> STOP =
       List.of("StoreRecord", "Put", "SetState", "Put", "SetState");
-
-  private MirrorClusters clusters;
-  private String output = "";
-
-  @BeforeEach
-  void install(@TempDir Path folder) {
-    clusters = new MirrorClusters(folder);
-  }
-
-  private int run(Operation operation) {
-    RunScenario scenario = new RunScenario(clusters.standby);
-    scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
-    FakeSession old = new FakeSession("old1", scenario.journal);
-    old.facts = new FactsBuilder("old1", "10.78.0.11");
-    scenario.nodes.put("old1", old);
-    scenario.nodes.values().forEach(node -> node.answers = clusters::answer);
-    scenario.run(operation);
-    output = scenario.events.toString();
-    return scenario.exit();
-  }
-
-  private int failOver(Kind kind) {
-    return run(new FailoverOperation("prod", kind, false, UserConsent.GIVEN));
-  }
 
   @Test
   void aPlannedFailoverBlocksTheSourceFirstAndSetsTheGroupsAfterTheStop() {
@@ -102,8 +70,8 @@ class FailoverOperationTest {
         },
         new Object[] {
           MirrorQuery.Translate.class,
-          MirrorClusters.positions(0, Basis.INCOMPLETE),
-          "have not read: orders-shop in orders-0"
+          MirrorClusters.positions(0, 7, Basis.INCOMPLETE),
+          "have not read, up to 7 messages: orders-shop in orders-0 (7)"
         },
         new Object[] {MirrorQuery.Translate.class, DOWN, "it is down"},
         new Object[] {MirrorQuery.StoreRecord.class, DOWN, "it is down"});
@@ -156,18 +124,6 @@ class FailoverOperationTest {
   }
 
   @Test
-  void messagesThatTheSourceReceivesAfterTheStopAreAnError() {
-    clusters.answersAfterStop.put(
-        MirrorQuery.ReadBacklog.class,
-        new MirrorAnswer.Backlog(5, 1, NameSample.of(List.of("orders"))));
-
-    assertThat(failOver(Kind.PLANNED)).as(output).isEqualTo(3);
-
-    assertThat(clusters.committed).isNotEmpty();
-    assertThat(output).contains("has received 5 messages in orders since the mirror stopped");
-  }
-
-  @Test
   void neitherARehearsalNorARefusedQuestionChangesAnything() {
     clusters.encryptSource();
 
@@ -188,7 +144,7 @@ class FailoverOperationTest {
         MirrorQuery.ReadSource.class, new Answer.Failure("it refuses the login", true));
     assertThat(failOver(Kind.GONE)).isEqualTo(3);
     clusters.answers.put(
-        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers", false));
     assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
     clusters.answers.put(
         MirrorQuery.ReadCopies.class, new MirrorAnswer.Copies(1000L, NameSample.NONE, true));
@@ -216,16 +172,23 @@ class FailoverOperationTest {
 
     assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
     assertThat(clusters.changes).isEmpty();
+    assertThat(output).contains("kafka-connect.mirrors.prod.exclude");
   }
 
   @Test
-  void anEditOfTheNamesForbidsAFailoverWithoutTheSource() {
+  void theQuestionSaysWhichWritesTheBlockDoesNotDeny() {
+    clusters.encryptSource();
     clusters.answers.put(
-        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
-    clusters.standby.set(MirrorClusters.PROD + "/names", "prefixed");
+        MirrorQuery.PlanBlock.class,
+        new MirrorAnswer.BlockScope(
+            NameSample.of(List.of("books", "orders")), NameSample.of(List.of("*"))));
+    String scope =
+        "Writing to books, orders will be denied in old. A topic that is created there later under * will accept writes.";
 
-    assertThat(failOver(Kind.GONE)).isEqualTo(3);
-    assertThat(clusters.changes).isEmpty();
+    assertThat(run(new FailoverOperation("prod", Kind.PLANNED, true, consent))).isEqualTo(2);
+    assertThat(output).contains(scope);
+    assertThat(failOver(Kind.PLANNED)).isZero();
+    assertThat(question).startsWith(scope);
   }
 
   @Test

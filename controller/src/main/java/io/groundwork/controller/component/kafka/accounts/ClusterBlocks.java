@@ -18,6 +18,7 @@ import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Inventory;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,15 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
                   + block.name()
                   + " to security.unblock, and run 'groundwork install'."));
     }
+  }
+
+  /** Returns what {@link #set} would deny now. */
+  public MirrorAnswer.BlockScope scope(MirrorSelection selection, NodeQueries nodeQueries)
+      throws IOException {
+    return MirrorAnswer.require(
+        nodeQueries.ask(
+            brokers.queryHost(), new MirrorQuery.PlanBlock(brokers.servers(), selection, MILLIS)),
+        MirrorAnswer.BlockScope.class);
   }
 
   /** Returns the phase that denies writing to the topics of a mirror. */

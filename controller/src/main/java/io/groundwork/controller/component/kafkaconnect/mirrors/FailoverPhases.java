@@ -134,7 +134,10 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
     for (MirrorAnswer.Flaw flaw :
         List.of(MirrorAnswer.Flaw.TOPIC_RECREATED, MirrorAnswer.Flaw.COPY_DELETED)) {
       if (flaws.containsKey(flaw)) {
-        return new Verdict.Never("created again meanwhile: " + flaws.get(flaw));
+        return new Verdict.Never(
+            "created again meanwhile: "
+                + flaws.get(flaw)
+                + "; add these to exclude, and run install");
       }
     }
     return verdict(
@@ -153,8 +156,8 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
     return steps("Stop", ConnectorRetirement.of(mirror.workers(), mirror.selection()));
   }
 
-  /** Sets the groups, reads their positions back, and records the end of the fail-over. */
-  public List<Phase> setGroups(List<GroupPosition> positions, Failover begun) {
+  /** Sets the groups, and reads their positions back. */
+  public List<Phase> setGroups(List<GroupPosition> positions) {
     ClusterLogin target = mirror.route().target();
     List<List<GroupPosition>> pages = new ArrayList<>();
     for (int from = 0; from < positions.size(); from += POSITIONS_AT_ONCE) {
@@ -184,11 +187,12 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
                             mirror.host(),
                             new MirrorQuery.SetPositions(target, page, Mirror.MILLIS)))
                 .toList()),
-        gate("Read back", new FailoverGate("groups read back", false, readBack)),
-        steps(
-            "Record",
-            List.of(
-                store("fail-over complete", new Failover(begun.kind(), begun.millis(), true)))));
+        gate("Read back", new FailoverGate("groups read back", false, readBack)));
+  }
+
+  /** Records the end of the fail-over, with its outcome. */
+  public Phase complete(Failover completed) {
+    return steps("Record", List.of(store("fail-over complete", completed)));
   }
 
   /**

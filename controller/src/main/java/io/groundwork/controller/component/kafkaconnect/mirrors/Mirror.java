@@ -1,14 +1,13 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.FailoverOutcome;
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.mirror.MirrorSelection;
-import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.ConnectAnswer;
-import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -17,12 +16,8 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
-import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
-import io.groundwork.controller.component.shared.service.ProgramDirectory;
-import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,8 +37,6 @@ public final class Mirror {
   /** Longer than the probe waits for a source that has fallen silent. */
   private static final int SOURCE_MILLIS = 40_000;
 
-  private static final int TARGET_MILLIS = 20_000;
-
   static final int MILLIS = 60_000;
 
   /** Comparing the messages of one partition takes as long as reading them. */
@@ -54,13 +47,26 @@ public final class Mirror {
   private final MirrorRoute route;
 
   public Mirror(ListedMirror listed, Workers workers) {
-    this.listed = listed;
-    this.workers = workers;
-    this.route =
+    this(
+        listed,
+        workers,
         new MirrorRoute(
             listed.selection(),
             SourceLogin.of(listed),
-            MirrorConnectors.targetLogin(listed, workers));
+            MirrorConnectors.targetLogin(listed, workers)));
+  }
+
+  private Mirror(ListedMirror listed, Workers workers, MirrorRoute route) {
+    this.listed = listed;
+    this.workers = workers;
+    this.route = route;
+  }
+
+  /** Returns the mirror with the installed topics and groups, less some further topics. */
+  public Mirror as(InstalledMirror installed, NamePatterns excluded) {
+    MirrorSelection copied = installed.selection(selection());
+    MirrorSelection rest = copied.withTopics(copied.topics(), copied.exclude().plus(excluded));
+    return new Mirror(listed, workers, new MirrorRoute(rest, route.source(), route.target()));
   }
 
   public static List<Mirror> all(Inventory inventory, Workers workers) {
@@ -78,7 +84,10 @@ public final class Mirror {
                 Map.of(
                     all.get(0).host(),
                     all.stream()
-                        .<Resource>map(each -> new KafkaMirror(Worker.UNIT, each.route))
+                        .<Resource>map(
+                            each ->
+                                new KafkaMirror(
+                                    Worker.UNIT, each.workers.queried().endpoints(), each.route))
                         .toList())));
   }
 
@@ -122,69 +131,16 @@ public final class Mirror {
   }
 
   Answer readSource(NodeQueries nodeQueries) {
-    return nodeQueries.ask(
-        host(), new MirrorQuery.ReadSource(route.source(), selection(), SOURCE_MILLIS));
+    return readSourceAt(route.source().servers(), nodeQueries);
   }
 
-  /** Asks on a broker's host, because the mirror's account may not exist yet. */
-  Answer readTarget(NodeQueries nodeQueries) {
-    return nodeQueries.ask(
-        workers.brokers().queryHost(),
-        new MirrorQuery.ReadTarget(member(), selection(), TARGET_MILLIS));
+  Answer readSourceAt(String servers, NodeQueries nodeQueries) {
+    ClusterLogin login = new ClusterLogin(servers, route.source().properties());
+    return nodeQueries.ask(host(), new MirrorQuery.ReadSource(login, selection(), SOURCE_MILLIS));
   }
 
-  /**
-   * Returns the selected topics with messages of their own, among those that the connector leaves
-   * out.
-   *
-   * @param copied what the connector copies now
-   */
-  NameSample ownMessages(MirrorSelection copied, NodeQueries nodeQueries) throws IOException {
-    ConnectAnswer.Offsets positions =
-        MirrorAnswer.require(
-            workers
-                .queried()
-                .ask(
-                    nodeQueries,
-                    at -> new ConnectQuery.Offsets(at, selection().messagesConnector(), MILLIS)),
-            ConnectAnswer.Offsets.class);
-    return MirrorAnswer.require(
-            nodeQueries.ask(
-                workers.brokers().queryHost(),
-                new MirrorQuery.FindOwnMessages(
-                    member(),
-                    selection(),
-                    "(?!(?:%s)$)(?:%s)"
-                        .formatted(copied.excludedTopics(), copied.topics().regularExpressions())
-                        .replace(',', '|'),
-                    positions,
-                    brokersLibraries(),
-                    10 * MILLIS)),
-            MirrorAnswer.Topics.class)
-        .names();
-  }
-
-  /**
-   * Asks on a broker's host, because the mirror's account may not read the settings of connectors.
-   */
-  MirrorAnswer.Connectors storedConnectors(NodeQueries nodeQueries) throws IOException {
-    return MirrorAnswer.require(
-        nodeQueries.ask(
-            workers.brokers().queryHost(),
-            new MirrorQuery.ReadConnectors(
-                member(), selection(), WorkerTopic.CONFIGS.topic(), brokersLibraries(), MILLIS)),
-        MirrorAnswer.Connectors.class);
-  }
-
-  private ClusterLogin member() {
-    return ClusterLogin.ofMember(workers.brokers().servers());
-  }
-
-  private String brokersLibraries() {
-    Broker broker = workers.brokers().brokerOn(workers.brokers().queryHost());
-    return TarballService.home(
-            ProgramDirectory.of(broker.process().facts(), Broker.NAME), "current")
-        + "/libs";
+  StandbyQueries standby(NodeQueries nodeQueries) {
+    return new StandbyQueries(workers, nodeQueries);
   }
 
   /**
@@ -193,10 +149,7 @@ public final class Mirror {
    * @throws IOException if the cluster does not answer
    */
   public Optional<MirrorRecord> stored(NodeQueries nodeQueries) throws IOException {
-    return Optional.ofNullable(
-        MirrorAnswer.require(readTarget(nodeQueries), MirrorAnswer.Target.class)
-            .mirrors()
-            .get(name()));
+    return standby(nodeQueries).stored(name());
   }
 
   Answer compare(MirrorRecord stored, NodeQueries nodeQueries) {
@@ -214,7 +167,7 @@ public final class Mirror {
 
   /** Returns the positions of the groups without asking the source. */
   public List<GroupPosition> checkpoints(NodeQueries nodeQueries) throws IOException {
-    List<String> groups = storedConnectors(nodeQueries).groups();
+    List<String> groups = standby(nodeQueries).connectors(name()).groups();
     return pages(
         from ->
             new MirrorQuery.ReadCheckpoints(route, site().libraries(), groups, from, 10 * MILLIS),
@@ -246,6 +199,12 @@ public final class Mirror {
     return MirrorAnswer.require(
         nodeQueries.ask(host(), new MirrorQuery.ReadBacklog(route, site(), MILLIS)),
         MirrorAnswer.Backlog.class);
+  }
+
+  /** Counts what the source has after the last message that the stopped mirror has copied. */
+  public FailoverOutcome.Count late(NodeQueries nodeQueries) throws IOException {
+    MirrorAnswer.Backlog rest = backlog(nodeQueries);
+    return new FailoverOutcome.Count(rest.messages(), rest.topics());
   }
 
   public MirrorAnswer.Copies copies(Duration watched, NodeQueries nodeQueries) throws IOException {

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
+import io.groundwork.agent.mirror.DeletedRecord;
 import io.groundwork.agent.mirror.MirrorConflict;
 import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
@@ -27,10 +28,9 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
   private static final String CHECK = "mirror";
 
   public void check() {
-    boolean runs = ClusterTopics.canBeRead(mirror.workers().brokers());
     // If the cluster does not answer, the resource makes the same checks before the first copy.
     MirrorAnswer.Target target =
-        runs && mirror.readTarget(nodeQueries) instanceof MirrorAnswer.Target found ? found : null;
+        ClusterTopics.canBeRead(mirror.workers().brokers()) ? readTarget() : null;
     MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
     if (stored != null && stored.failover() != null) {
       checkStillStopped();
@@ -57,6 +57,20 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     }
   }
 
+  /** Returns null if the cluster does not answer. */
+  private MirrorAnswer.@Nullable Target readTarget() {
+    StandbyQueries standby = mirror.standby(nodeQueries);
+    try {
+      MirrorAnswer.Target target =
+          MirrorAnswer.require(standby.target(mirror.selection()), MirrorAnswer.Target.class);
+      return DeletedRecord.isPossible(mirror.name(), target)
+          ? DeletedRecord.replace(mirror.route(), target, messagesConnector(), standby::target)
+          : target;
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
   /** The mirror continues in a topic where it left off, whatever was written there meanwhile. */
   private void checkSelectedAgain(MirrorRecord stored) {
     MirrorConnector connector = messagesConnector();
@@ -69,7 +83,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
       return;
     }
     try {
-      NameSample own = mirror.ownMessages(copied, nodeQueries);
+      NameSample own = mirror.standby(nodeQueries).ownMessages(mirror.selection(), copied);
       if (!own.isEmpty()) {
         error(
             "this cluster has messages of its own in " + own,
@@ -94,7 +108,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
       return connector == null ? null : MirrorConnector.of(connector.settings());
     }
     try {
-      return mirror.storedConnectors(nodeQueries).messages();
+      return mirror.standby(nodeQueries).connectors(mirror.name()).messages();
     } catch (IOException e) {
       findings.add(
           new Finding(

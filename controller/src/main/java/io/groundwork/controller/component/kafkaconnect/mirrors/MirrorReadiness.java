@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaRight;
@@ -33,12 +34,19 @@ public final class MirrorReadiness {
   public List<Finding> findings() {
     try {
       MirrorRecord stored = mirror.stored(nodeQueries).orElse(null);
+      Failover failover = stored == null ? null : stored.failover();
       if (stored == null) {
-        add(Level.ERROR, "not installed", "nothing is copied", "Run 'groundwork install'.");
-      } else if (stored.failover() != null) {
-        describe(stored.failover());
-      } else {
+        withoutRecord();
+      } else if (failover == null) {
         compare(stored, Level.ERROR);
+      } else if (failover.isComplete()) {
+        afterFailover(stored, failover);
+      } else {
+        add(
+            Level.ERROR,
+            "the fail-over of " + Mirror.time(failover.millis()) + " is not complete",
+            "the groups may lack their positions",
+            "Run 'groundwork failover " + mirror.name() + "' again.");
       }
     } catch (IOException e) {
       add(
@@ -53,18 +61,6 @@ public final class MirrorReadiness {
   /** Returns those that a planned fail-over must heed. It waits for what is merely behind. */
   public List<Finding> beforeFailover(MirrorRecord stored) throws IOException {
     compare(stored, Level.WARNING);
-    return found;
-  }
-
-  /** Returns the edit with which a fail-over would look for the copies under other names. */
-  public List<Finding> ofChangedNames(MirrorRecord stored) {
-    if (!stored.prefix().equals(mirror.selection().prefix())) {
-      add(
-          Level.ERROR,
-          "names has changed since the mirror was installed",
-          "the groups would get no positions in the copies",
-          "Undo that edit.");
-    }
     return found;
   }
 
@@ -87,17 +83,40 @@ public final class MirrorReadiness {
     return found;
   }
 
-  private void describe(MirrorRecord.Failover failover) {
-    String when = Mirror.time(failover.millis());
-    if (failover.isComplete()) {
-      add(Level.PASS, "failed over at " + when + ", and copies nothing any more", "", "");
+  private void withoutRecord() throws IOException {
+    InstalledMirror installed =
+        InstalledMirror.of(
+                mirror.name(), null, mirror.standby(nodeQueries).connectors(mirror.name()))
+            .filter(each -> !each.isRetired())
+            .orElse(null);
+    if (installed == null) {
+      add(Level.ERROR, "not installed", "nothing is copied", "Run 'groundwork install'.");
     } else {
-      add(
-          Level.ERROR,
-          "the fail-over of " + when + " is not complete",
-          "the groups may lack their positions",
-          "Run 'groundwork failover " + mirror.name() + "' again.");
+      compare(installed.stored(), Level.ERROR);
+      found.add(recordDeleted(mirror.name()));
     }
+  }
+
+  static Finding recordDeleted(String name) {
+    return Finding.warning(
+        null,
+        "mirror " + name,
+        "its record in " + MirrorRecord.TOPIC + " was deleted",
+        "its connectors still say what it copies, so a fail-over works",
+        "Unless you fail over, run 'groundwork install', which writes the record again.");
+  }
+
+  private void afterFailover(MirrorRecord stored, Failover failover) {
+    FailoverReport report = new FailoverReport(mirror.name(), failover);
+    String unasked = "";
+    try {
+      MirrorAnswer.Connectors connectors = mirror.standby(nodeQueries).connectors(mirror.name());
+      report = report.recounted(mirror, new InstalledMirror(stored, true, connectors), nodeQueries);
+    } catch (IOException e) {
+      unasked = "; the former source was not asked for later messages: " + e.getMessage();
+    }
+    add(Level.PASS, report.summary() + unasked, "", "");
+    found.addAll(report.losses());
   }
 
   private void compare(MirrorRecord stored, Level ofLag) throws IOException {
@@ -112,7 +131,7 @@ public final class MirrorReadiness {
               + " --gone'.");
       return;
     }
-    if (!source.clusterId().equals(stored.origin().clusterId())) {
+    if (!stored.origin().is(source.clusterId(), mirror.route().source().servers())) {
       add(
           Level.ERROR,
           "the source is now the cluster "
@@ -171,19 +190,19 @@ public final class MirrorReadiness {
               Level.ERROR,
               "topics that were created again in the source: " + names,
               "the copy mixes old and new messages, and may lack some",
-              startAgain());
+              excludeOrStartAgain());
       case TOPIC_FOREIGN ->
           warn(
               "selected topics with messages of their own here: " + names,
               "the mirror mixes the messages of such a topic in the source with them",
-              "If the source has no such topic yet, delete them here, or select less. Otherwise: "
+              "If the source has no such topic yet, delete them here, or exclude them. Otherwise: "
                   + startAgain());
       case COPY_DELETED ->
           add(
               Level.ERROR,
               "topics that were deleted or cut short here: " + names,
               "the mirror does not copy their messages again",
-              startAgain());
+              excludeOrStartAgain());
       case MORE_PARTITIONS ->
           warn(
               "topics with more partitions than in the source: " + names,
@@ -210,6 +229,13 @@ public final class MirrorReadiness {
               "if the source is lost now, they read everything again, or skip messages if they were just created or rewound",
               "Wait 20 s. A group that is far behind, or was rewound, arrives when it has read on; a planned fail-over does not need that.");
     }
+  }
+
+  private String excludeOrStartAgain() {
+    return "To go on without them, add their names in the source to "
+        + mirror.listed().place()
+        + ".exclude, and run 'groundwork install'. To copy everything again: "
+        + startAgain();
   }
 
   private String startAgain() {

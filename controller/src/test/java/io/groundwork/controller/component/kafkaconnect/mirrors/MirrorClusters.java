@@ -4,6 +4,8 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
@@ -54,8 +56,15 @@ public final class MirrorClusters implements NodeQueries {
   /** The same, from the first request that stops a connector on. */
   public final Map<Class<?>, Answer> answersAfterStop = new ConcurrentHashMap<>();
 
+  /** What answers in place of the source, by the addresses that are asked. */
+  public final Map<String, Answer> sources = new ConcurrentHashMap<>();
+
   public final Set<String> blocks = ConcurrentHashMap.newKeySet();
   public final List<GroupPosition> committed = new CopyOnWriteArrayList<>();
+
+  /** What the groups' positions were asked for. */
+  public final List<MirrorSelection> translated = new CopyOnWriteArrayList<>();
+
   public volatile @Nullable MirrorRecord stored;
 
   private final Path folder;
@@ -81,6 +90,7 @@ public final class MirrorClusters implements NodeQueries {
   /** Gives the connectors and the record what the standby's inventory says now. */
   public void install() {
     Mirror mirror = mirror();
+    MirrorRecord before = stored;
     MirrorConnectors.wanted(standby.inventory(), mirror.workers())
         .forEach(each -> workers.runs(each.name(), each.settings(), ConnectorCluster.RUNNING));
     stored =
@@ -90,6 +100,8 @@ public final class MirrorClusters implements NodeQueries {
             new MirrorRecord.Origin("source-id", mirror.route().source().servers()),
             mirror.selection().prefix(),
             mirror.selection().topics(),
+            (before == null ? NamePatterns.NONE : before.excluded())
+                .plus(mirror.selection().exclude()),
             Map.of(),
             null);
   }
@@ -127,9 +139,20 @@ public final class MirrorClusters implements NodeQueries {
     return Mirror.all(standby.inventory(), Workers.of(standby.planContext()).orElseThrow()).get(0);
   }
 
+  /** Returns what status and verify say of the mirror, each with its level. */
+  public List<String> status() {
+    return new MirrorReadiness(mirror(), this)
+        .findings().stream().map(each -> each.level() + " " + each.seen()).toList();
+  }
+
   public static MirrorAnswer.Positions positions(long repeats, Basis basis) {
+    return positions(repeats, 0, basis);
+  }
+
+  public static MirrorAnswer.Positions positions(long repeats, long skipped, Basis basis) {
     return new MirrorAnswer.Positions(
-        List.of(new GroupPosition("orders-shop", "orders", 0, 42, "", repeats, basis)), null);
+        List.of(new GroupPosition("orders-shop", "orders", 0, 42, "", repeats, skipped, basis)),
+        null);
   }
 
   @Override
@@ -146,7 +169,8 @@ public final class MirrorClusters implements NodeQueries {
     }
     changes.add(query.getClass().getSimpleName());
     if (query instanceof MirrorQuery.StoreRecord store) {
-      stored = store.stored();
+      MirrorRecord next = store.stored();
+      stored = next == null ? null : MirrorRecord.parse(next.name(), next.text());
     } else if (query instanceof MirrorQuery.SetBlock block) {
       blocks.add(block.name());
     } else if (query instanceof MirrorQuery.LiftBlock block) {
@@ -172,8 +196,9 @@ public final class MirrorClusters implements NodeQueries {
     if (query instanceof MirrorQuery.ReadTarget) {
       return new MirrorAnswer.Target(
           "target-id", present == null ? Map.of() : Map.of("prod", present), NameSample.NONE);
-    } else if (query instanceof MirrorQuery.ReadSource) {
-      return new MirrorAnswer.Source("source-id", Map.of(), List.of());
+    } else if (query instanceof MirrorQuery.ReadSource read) {
+      return sources.getOrDefault(
+          read.source().servers(), new MirrorAnswer.Source("source-id", Map.of(), List.of()));
     } else if (query instanceof MirrorQuery.Compare) {
       return new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
     } else if (query instanceof MirrorQuery.ReadBacklog) {
@@ -182,9 +207,15 @@ public final class MirrorClusters implements NodeQueries {
       return new MirrorAnswer.Clients(NameSample.NONE, NameSample.NONE, NameSample.NONE, "same");
     } else if (query instanceof MirrorQuery.Translate) {
       return positions(0, Basis.COMPARED);
-    } else if (query instanceof MirrorQuery.ReadConnectors) {
-      return new MirrorAnswer.Connectors(connector(MESSAGES), connector(GROUPS), List.of());
-    } else if (query instanceof MirrorQuery.ReadCheckpoints) {
+    } else if (query instanceof MirrorQuery.PlanBlock) {
+      return new MirrorAnswer.BlockScope(NameSample.of(List.of("orders")), NameSample.NONE);
+    } else if (query instanceof MirrorQuery.ReadConnectors read) {
+      return new MirrorAnswer.Connectors(
+          connector(read.selection().messagesConnector()),
+          connector(read.selection().groupsConnector()),
+          List.of());
+    } else if (query instanceof MirrorQuery.ReadCheckpoints read) {
+      translated.add(read.route().selection());
       return positions(1234, Basis.CHECKPOINT);
     } else if (query instanceof MirrorQuery.ReadCopies) {
       return new MirrorAnswer.Copies(1000L, NameSample.NONE, false);

@@ -37,8 +37,7 @@ class MirrorReadinessTest {
   }
 
   private List<String> findings() {
-    return new MirrorReadiness(clusters.mirror(), clusters)
-        .findings().stream().map(each -> each.level() + " " + each.seen()).toList();
+    return clusters.status();
   }
 
   private List<String> edits() {
@@ -92,7 +91,7 @@ class MirrorReadinessTest {
   @Test
   void aSourceThatIsAwayFailsTheVerificationButBlocksOnlyANewMirror() {
     clusters.answers.put(
-        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers"));
+        MirrorQuery.ReadSource.class, new MirrorAnswer.Silence("no broker answers", false));
 
     assertThat(findings()).containsExactly("ERROR the source cannot be read");
     assertThat(edits()).containsExactly("WARNING mirror prod: c1 cannot read the source");

@@ -1,0 +1,90 @@
+package io.groundwork.controller.component.kafkaconnect.mirrors;
+
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
+import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.TarballService;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Asks the receiving cluster about its mirrors, on a broker's host. A mirror's account may not
+ * exist yet, and may not read the settings of connectors.
+ */
+record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
+  private static final int TARGET_MILLIS = 20_000;
+
+  Answer target(MirrorSelection selection) {
+    return ask(new MirrorQuery.ReadTarget(member(), selection, TARGET_MILLIS));
+  }
+
+  /** Returns the record of a mirror; empty before its first install. */
+  Optional<MirrorRecord> stored(String name) throws IOException {
+    return Optional.ofNullable(
+        MirrorAnswer.require(target(MirrorSelection.named(name)), MirrorAnswer.Target.class)
+            .mirrors()
+            .get(name));
+  }
+
+  MirrorAnswer.Connectors connectors(String name) throws IOException {
+    return MirrorAnswer.require(
+        ask(
+            new MirrorQuery.ReadConnectors(
+                member(),
+                MirrorSelection.named(name),
+                WorkerTopic.CONFIGS.topic(),
+                libraries(),
+                Mirror.MILLIS)),
+        MirrorAnswer.Connectors.class);
+  }
+
+  /**
+   * Returns the wanted topics with messages of their own, among those that the connector leaves
+   * out.
+   *
+   * @param copied what the connector copies now
+   */
+  NameSample ownMessages(MirrorSelection wanted, MirrorSelection copied) throws IOException {
+    ConnectAnswer.Offsets positions =
+        MirrorAnswer.require(
+            workers
+                .queried()
+                .ask(
+                    nodeQueries,
+                    at -> new ConnectQuery.Offsets(at, wanted.messagesConnector(), Mirror.MILLIS)),
+            ConnectAnswer.Offsets.class);
+    return MirrorAnswer.require(
+            ask(
+                new MirrorQuery.FindOwnMessages(
+                    member(), wanted, copied, positions, libraries(), 10 * Mirror.MILLIS)),
+            MirrorAnswer.Topics.class)
+        .names();
+  }
+
+  private Answer ask(NodeQuery.ReadOnly query) {
+    return nodeQueries.ask(workers.brokers().queryHost(), query);
+  }
+
+  private ClusterLogin member() {
+    return ClusterLogin.ofMember(workers.brokers().servers());
+  }
+
+  private String libraries() {
+    Broker broker = workers.brokers().brokerOn(workers.brokers().queryHost());
+    return TarballService.home(
+            ProgramDirectory.of(broker.process().facts(), Broker.NAME), "current")
+        + "/libs";
+  }
+}
