@@ -26,6 +26,7 @@ public sealed interface Answer
         AccountReview,
         ConsumerGroups,
         MirrorAnswer,
+        NfsMountStates,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

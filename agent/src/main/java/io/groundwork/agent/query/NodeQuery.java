@@ -2,6 +2,7 @@ package io.groundwork.agent.query;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A question of a gate to a live system. It is sent to a node and answered there, so that the
@@ -34,6 +35,7 @@ public sealed interface NodeQuery
         NodeQuery.ZkRoundTrip,
         NodeQuery.ZkMembers,
         NodeQuery.NfsRoundTrip,
+        NfsMountStates.Query,
         NodeQuery.Guarded,
         NodeQuery.Confirm,
         NodeQuery.MainProcess,
@@ -159,12 +161,19 @@ public sealed interface NodeQuery
    *
    * @param server address of the server
    * @param path the exported path
+   * @param version of NFS; null for the highest that both know
    * @param uid uid of the other user
    * @param gid gid of the other user
    * @param writes whether to write files; otherwise the directory is only listed
    */
   record NfsRoundTrip(
-      String server, String path, int uid, int gid, boolean writes, int timeoutMillis)
+      String server,
+      String path,
+      @Nullable Integer version,
+      int uid,
+      int gid,
+      boolean writes,
+      int timeoutMillis)
       implements NodeQuery, Trial {}
 
   /**

@@ -116,7 +116,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     UnitState state = node.unit(unit);
-    if (state.needReload() || (drift.needsRestart() && readsDropIn())) {
+    if (state.needReload() || readsDropIn()) {
       Systemctl.reload(node);
     }
     if (state.active().equals("failed")) {

@@ -94,8 +94,8 @@ public interface LiveChecks {
   default void checkWork(NodeQueries nodeQueries, Findings findings) {}
 
   /**
-   * Checks that a cluster could take the place of another. Only status and verify ask, because a
-   * change must not wait for it. Both also show what passes.
+   * Checks what a change must not wait for: that a cluster could take the place of another, or that
+   * the mounts of clients work. Only status and verify ask. Both also show what passes.
    */
   default void checkReadiness(NodeQueries nodeQueries, Findings findings) {}
 

@@ -30,7 +30,8 @@ final class AllComponents {
             encrypted(PlanContextBuilder.threeNodes(), authority),
             PlanContextBuilder.threeNodes().set("/components/zookeeper/dynamic_reconfig", "true"),
             PlanContextBuilder.example("kafka-on-kubernetes.yaml"),
-            PlanContextBuilder.example("kafka-on-kubernetes-nfs.yaml"),
+            PlanContextBuilder.example("kafka-on-kubernetes-nfs.yaml")
+                .set("/components/nfs/versions", "[3, 4]"),
             PlanContextBuilder.example("pulsar.yaml"),
             kubernetesFromArchives());
     assertThat(components().stream().map(component -> component.schema().name()))

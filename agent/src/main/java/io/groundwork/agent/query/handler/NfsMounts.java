@@ -85,10 +85,11 @@ final class NfsMounts {
   private Answer mountAndProbe(NodeQuery.NfsRoundTrip query, Path mountPoint, Limit limit)
       throws IOException {
     String source = bracketed(query.server()) + ":" + query.path();
+    String options = OPTIONS + (query.version() == null ? "" : ",vers=" + query.version());
     CommandResult commandResult =
         commands.run(
             limit.left(),
-            List.of("mount", "-t", "nfs", "-o", OPTIONS, source, mountPoint.toString()));
+            List.of("mount", "-t", "nfs", "-o", options, source, mountPoint.toString()));
     if (!commandResult.ok()) {
       throw new IOException("mount " + source + ": " + joinLines(commandResult));
     }

@@ -15,6 +15,7 @@ import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NfsMountStates;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.RebootQuery;
@@ -62,6 +63,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.Metric.class, q -> SocketQueries.metric(q));
     on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));
     on(NodeQuery.NfsRoundTrip.class, q -> mounts.answer(q));
+    on(NfsMountStates.Query.class, q -> new NfsMountProbe(new SystemCommands()).answer(q));
     on(NodeQuery.Guarded.class, q -> confirmation().state(q.guard()));
     on(NodeQuery.Confirm.class, q -> confirmation().confirm(q.guard()));
     on(NodeQuery.Clock.class, q -> new Answer.Text(Long.toString(System.currentTimeMillis())));

@@ -38,7 +38,7 @@ class NfsMountsTest {
 
   private NodeQuery.NfsRoundTrip query() throws IOException {
     int gid = (Integer) Files.getAttribute(home, "unix:gid");
-    return new NodeQuery.NfsRoundTrip("10.77.0.1", "/srv/a", 1001, gid, true, 20_000);
+    return new NodeQuery.NfsRoundTrip("10.77.0.1", "/srv/a", 3, 1001, gid, true, 20_000);
   }
 
   private static CommandResult output(String text) {
@@ -59,7 +59,9 @@ class NfsMountsTest {
         .isEqualTo(
             new Answer.Failure(
                 "mount 10.77.0.1:/srv/a: mount.nfs: access denied by server", false));
-    assertThat(commands).hasSize(1).allMatch(r -> r.contains("soft,") && r.contains("retry=0"));
+    assertThat(commands)
+        .hasSize(1)
+        .allMatch(r -> r.contains("soft,") && r.contains("retry=0") && r.contains(",vers=3 "));
     assertThat(remainingFiles()).isEmpty();
   }
 

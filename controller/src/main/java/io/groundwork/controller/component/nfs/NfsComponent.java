@@ -3,6 +3,8 @@ package io.groundwork.controller.component.nfs;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.resource.Exports;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
@@ -21,8 +23,8 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Exports directories on hosts with the role nfs, and prepares their clients to mount them. Applies
@@ -45,6 +47,8 @@ public final class NfsComponent implements Component, StorageProvider {
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements()
         .ports(ports(inventory, host))
+        .ports(NfsVersions.clientPorts(inventory, host))
+        .evidence(List.of(NfsVersions.SERVER_DROP_IN, NfsVersions.STATD_DROP_IN))
         .waivers(
             NfsHosts.serves(host)
                 ? List.of(NfsHosts.SERVER, NfsHosts.MOUNT)
@@ -53,7 +57,7 @@ public final class NfsComponent implements Component, StorageProvider {
         .evidence(NfsHosts.exports(host).stream().map(ExportSetting::path).toList());
   }
 
-  /** NFS version 4 needs only this port; older versions also need those of rpcbind and mountd. */
+  /** Returns the ports of a server, open for the clients of its exports. */
   private static List<RequiredPort> ports(Inventory inventory, Host host) {
     List<ExportSetting> exports = NfsHosts.exports(host);
     if (exports.isEmpty()) {
@@ -63,10 +67,14 @@ public final class NfsComponent implements Component, StorageProvider {
         inventory.with(NfsHosts.NAME).stream()
             .filter(h -> exports.stream().anyMatch(e -> !NfsHosts.options(e, h).isEmpty()))
             .toList();
-    Stream<String> networks =
-        exports.stream().flatMap(e -> e.clients().keySet().stream()).filter(NfsHosts::isNetwork);
-    return List.of(
-        RequiredPort.tcp("NFS", NfsHosts.PORT).from(clients).fromNetworks(networks.toList()));
+    List<String> networks =
+        exports.stream()
+            .flatMap(e -> e.clients().keySet().stream())
+            .filter(NfsHosts::isNetwork)
+            .toList();
+    return NfsVersions.serverPorts(host).stream()
+        .map(port -> port.from(clients).fromNetworks(networks))
+        .toList();
   }
 
   @Override
@@ -77,9 +85,26 @@ public final class NfsComponent implements Component, StorageProvider {
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return LiveChecks.ofEdits(
-        (nodeQueries, findings) ->
-            WithdrawnExports.checkVolumes(planContext, nodeQueries, findings));
+    return new LiveChecks() {
+      @Override
+      public void checkEdits(NodeQueries nodeQueries, Findings findings) {
+        WithdrawnExports.checkVolumes(planContext, nodeQueries, findings);
+      }
+
+      @Override
+      public void checkChanges(
+          Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
+        if (drifted.values().stream().anyMatch(Drift::needsRestart)) {
+          findings.addNote(
+              "the NFS server restarts for its versions; its clients wait for up to 90 s, and mounts of a version that is left out stop working");
+        }
+      }
+
+      @Override
+      public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
+        ClientMounts.check(planContext, nodeQueries, findings);
+      }
+    };
   }
 
   @Override

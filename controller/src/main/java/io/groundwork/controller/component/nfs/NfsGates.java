@@ -7,6 +7,7 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the gates for each client of each server. A server can be its own client. */
@@ -40,7 +42,7 @@ final class NfsGates {
         clients.stream()
             .filter(c -> !NfsHosts.options(export, c).isEmpty())
             .filter(c -> NfsKernelSupport.mounts(c, planContext.facts(c)))
-            .forEach(c -> gates.add(MountAndWrite.of(server, export, c)));
+            .forEach(c -> gates.addAll(MountAndWrite.of(server, export, c)));
       }
     }
     return gates;
@@ -53,7 +55,7 @@ final class NfsGates {
         .toList();
   }
 
-  /** Passes when a client can connect to the server's port. */
+  /** Passes when a client can connect to the server's TCP ports. */
   private record NfsPortOpen(Host server, Host client) implements NfsGate {
     private static final int MILLIS = 5_000;
 
@@ -74,21 +76,46 @@ final class NfsGates {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer =
-          nodeQueries.ask(
-              client.name(), new NodeQuery.Connect(server.address(), NfsHosts.PORT, MILLIS));
-      return answer instanceof Answer.Text
-          ? new Verdict.Pass(IpAddresses.endpoint(server.address(), NfsHosts.PORT) + " answers")
-          : Verdict.closed(answer);
+      List<RequiredPort> ports =
+          NfsVersions.serverPorts(server).stream().filter(p -> p.protocol().equals("tcp")).toList();
+      for (RequiredPort port : ports) {
+        Answer answer =
+            nodeQueries.ask(
+                client.name(), new NodeQuery.Connect(server.address(), port.first(), MILLIS));
+        if (!(answer instanceof Answer.Text)) {
+          Verdict closed = Verdict.closed(answer);
+          return port.first() == NfsVersions.LOCKD
+              ? new Verdict.NotYet(
+                  closed.why()
+                      + "; lockd keeps its former port while "
+                      + server.name()
+                      + " itself mounts anything with version 3: unmount that and restart "
+                      + NfsHosts.UNIT
+                      + ", or reboot")
+              : closed;
+        }
+      }
+      return new Verdict.Pass(
+          IpAddresses.endpoint(server.address(), NfsHosts.PORT)
+              + " answers"
+              + (ports.size() > 1 ? ", and so do the ports of version 3" : ""));
     }
   }
 
   /**
    * Passes when a client can mount the export, and can write and read as root and as another user
    * in the way that the options allow. Removes its test files.
+   *
+   * @param version of NFS; null for the highest that both know
    */
   private record MountAndWrite(
-      Host server, String path, Host client, Squash squash, int uid, int gid)
+      Host server,
+      String path,
+      Host client,
+      Squash squash,
+      int uid,
+      int gid,
+      @Nullable Integer version)
       implements NfsGate, TrialGate {
     /**
      * A server that restarted while clients had files open lets others write only after 90 s (grace
@@ -102,10 +129,21 @@ final class NfsGates {
      */
     private static final int NOBODY = 65534;
 
-    static MountAndWrite of(Host server, ExportSetting export, Host client) {
+    /** Returns a gate for each version that the inventory asks for. */
+    static List<MountAndWrite> of(Host server, ExportSetting export, Host client) {
       Squash squash = Squash.of(NfsHosts.options(export, client));
-      return new MountAndWrite(
-          server, export.path(), client, squash, number(export.owner()), number(export.group()));
+      Function<@Nullable Integer, MountAndWrite> gate =
+          version ->
+              new MountAndWrite(
+                  server,
+                  export.path(),
+                  client,
+                  squash,
+                  number(export.owner()),
+                  number(export.group()),
+                  version);
+      List<Integer> versions = NfsVersions.of(server);
+      return versions.isEmpty() ? List.of(gate.apply(null)) : versions.stream().map(gate).toList();
     }
 
     private static int number(@Nullable String name) {
@@ -115,7 +153,12 @@ final class NfsGates {
 
     @Override
     public String name() {
-      return client.name() + " mounts " + server.name() + ":" + path;
+      return client.name()
+          + " mounts "
+          + server.name()
+          + ":"
+          + path
+          + (version == null ? "" : " with version " + version);
     }
 
     @Override
@@ -129,7 +172,7 @@ final class NfsGates {
           nodeTrials.attempt(
               client.name(),
               new NodeQuery.NfsRoundTrip(
-                  server.address(), path, uid, gid, squash.writable(), MILLIS));
+                  server.address(), path, version, uid, gid, squash.writable(), MILLIS));
       return answer instanceof Answer.Tree tree ? evaluate(tree.data()) : Verdict.closed(answer);
     }
 

@@ -8,7 +8,6 @@ import io.groundwork.agent.resource.Exports.Export;
 import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -49,10 +48,14 @@ final class NfsPhases {
     return new Phase(NfsHosts.NAME, title, work).withGates(after);
   }
 
+  /** The drop-ins come first, because Debian's package starts the server. */
   private List<Resource> packages(Host host) {
-    return NfsHosts.exports(host).isEmpty()
-        ? List.of()
-        : List.of(NfsPackages.server(planContext.facts(host)));
+    Facts facts = planContext.facts(host);
+    List<Resource> work = new ArrayList<>(NfsVersions.files(planContext.inventory(), host, facts));
+    if (!NfsHosts.exports(host).isEmpty()) {
+      work.add(NfsPackages.server(facts));
+    }
+    return work;
   }
 
   private List<Resource> directories(Host host) {
@@ -100,7 +103,7 @@ final class NfsPhases {
       return left ? List.of(new Exports(exports, true)) : List.of();
     }
     return NfsKernelSupport.serves(host, planContext.facts(host))
-        ? List.of(new Service(NfsHosts.UNIT, List.of(), "", ""), new Exports(exports, true))
+        ? List.of(NfsVersions.service(host, planContext.facts(host)), new Exports(exports, true))
         : List.of(new Exports(exports, false));
   }
 

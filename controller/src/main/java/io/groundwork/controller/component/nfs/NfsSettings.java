@@ -8,7 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** The settings of NFS in the inventory. */
 public record NfsSettings(
     @Setting(doc = "Directories that hosts with the role nfs export.", value = "[]")
-        List<ExportSetting> exports) {
+        List<ExportSetting> exports,
+    @Setting(
+            doc =
+                "Versions that the server offers: 3, 4 or both. Version 3 gets fixed ports. Default:"
+                    + " as the distribution sets them.",
+            value = "[]")
+        List<Integer> versions) {
 
   /** An exported directory. */
   public record ExportSetting(

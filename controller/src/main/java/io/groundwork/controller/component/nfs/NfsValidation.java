@@ -31,6 +31,7 @@ final class NfsValidation {
     settings.check(each(NfsValidation::options), EXPORTS);
     settings.check(each(NfsValidation::ownership), EXPORTS);
     settings.check(NfsValidation::duplicatePath, EXPORTS);
+    settings.check(NfsValidation::versions, "versions");
     checkRoles(inventory, problems);
     warnOfPublicExports(inventory, problems);
   }
@@ -43,6 +44,14 @@ final class NfsValidation {
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
+  }
+
+  private static @Nullable Violation versions(Host host) {
+    List<Integer> versions = host.settings(NfsHosts.NAME, NfsSettings.class).versions();
+    return Set.of(3, 4).containsAll(versions) && Set.copyOf(versions).size() == versions.size()
+        ? null
+        : new Violation(
+            versions + " is not a valid list of NFS versions", "expected [3], [4] or [3, 4]");
   }
 
   private static @Nullable Violation clients(ExportSetting export) {

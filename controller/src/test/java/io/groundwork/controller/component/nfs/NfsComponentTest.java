@@ -252,7 +252,8 @@ class NfsComponentTest {
         .forEach(
             g -> assertThat(FakeQueries.check(g, nodeQueries)).isInstanceOf(Verdict.NotYet.class));
     assertThat(queries)
-        .contains(new NodeQuery.NfsRoundTrip("10.77.0.1", "/srv/a", 1001, 1002, true, 180_000));
+        .contains(
+            new NodeQuery.NfsRoundTrip("10.77.0.1", "/srv/a", null, 1001, 1002, true, 180_000));
   }
 
   @Test

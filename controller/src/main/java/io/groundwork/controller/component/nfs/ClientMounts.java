@@ -1,0 +1,109 @@
+package io.groundwork.controller.component.nfs;
+
+import io.groundwork.agent.facts.Facts.Mount;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NfsMountStates;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.inventory.Host;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Finds the NFS mounts of the hosts that are stale or hang, whichever server they are from. The
+ * gates mount afresh, so they cannot see this. A host without such mounts is not asked.
+ */
+final class ClientMounts {
+  private static final String CHECK = "nfs-mounts";
+  private static final int MILLIS = 20_000;
+
+  /** Where the gates of a run make their mounts, which come and go. */
+  private static final String OF_GATES = "/run/groundwork-nfs-";
+
+  private ClientMounts() {}
+
+  static void check(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    Map<Host, NfsMountStates.Query> queries = new LinkedHashMap<>();
+    for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
+      Map<String, String> sources = sources(planContext, host);
+      if (!sources.isEmpty()) {
+        queries.put(host, new NfsMountStates.Query(List.copyOf(sources.keySet()), MILLIS));
+      }
+    }
+    // In parallel, because a server that is down makes every one of its clients wait.
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      Map<Host, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
+      queries.forEach(
+          (host, query) ->
+              answers.put(
+                  host,
+                  CompletableFuture.supplyAsync(
+                      () -> nodeQueries.ask(host.name(), query), threads)));
+      answers.forEach(
+          (host, answer) ->
+              report(
+                  new HostCheck(findings, host.name(), CHECK),
+                  sources(planContext, host),
+                  answer.join()));
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  /** Returns what is mounted, by mount point. */
+  private static Map<String, String> sources(PlanContext planContext, Host host) {
+    Map<String, String> sources = new LinkedHashMap<>();
+    for (Mount mount : planContext.facts(host).mounts()) {
+      if (mount.type().matches("nfs4?") && !mount.path().startsWith(OF_GATES)) {
+        sources.put(mount.path(), mount.source());
+      }
+    }
+    return sources;
+  }
+
+  private static void report(HostCheck check, Map<String, String> sources, Answer answer) {
+    if (!(answer instanceof NfsMountStates states)) {
+      check.error(
+          "the NFS mounts could not be checked",
+          Verdict.closed(answer).why(),
+          "Check whether the host is overloaded, then run 'groundwork verify'.");
+      return;
+    }
+    for (NfsMountStates.Mount mount : states.mounts()) {
+      String what = sources.get(mount.path()) + " on " + mount.path();
+      switch (mount.state()) {
+        case WORKING -> {
+          // Nothing to report.
+        }
+        case STALE ->
+            check.error(
+                what + " is stale",
+                "the server no longer has the directory that was mounted, so every access fails",
+                "Check that the server exports the path, with its disk mounted. If it stays stale,"
+                    + " unmount it (umount -l "
+                    + mount.path()
+                    + ") and mount it again; for a pod's volume, delete the pod.");
+        case HANGING ->
+            check.error(
+                what + " hangs: " + mount.detail(),
+                "the server does not answer, so programs that use the mount wait or fail",
+                "Start the server, or open its firewall; the mount then continues. If the server is"
+                    + " gone for good: umount -f -l "
+                    + mount.path());
+        case UNKNOWN ->
+            check.warning(
+                what + " could not be checked",
+                mount.detail(),
+                "Check it as one of its users: stat -f " + mount.path());
+      }
+    }
+  }
+}
