@@ -57,6 +57,7 @@ public final class FakeSession implements Session {
   String connectionError = "";
   public FactsBuilder facts;
   public List<Answer.Disk> disks = List.of();
+  public String diskContents = "";
   public Map<String, String> sysctlOverrides = Map.of();
 
   public Function<NodeQuery, Answer> answers =
@@ -98,6 +99,9 @@ public final class FakeSession implements Session {
 
   @Override
   public Facts gatherFacts(List<String> evidence) {
+    if (evidence.contains(Facts.DISK_CONTENTS)) {
+      facts.file(Facts.DISK_CONTENTS, diskContents);
+    }
     return facts.build();
   }
 

@@ -64,6 +64,15 @@ public final class RebuildCommand implements Callable<Integer> {
   private Set<String> lose = Set.of();
 
   @Option(
+      names = "--ignore-disk",
+      paramLabel = "UUID",
+      split = ",",
+      description =
+          "Disks that are not mounted and do not have the host's data, separated by commas."
+              + " Required only while a data directory is empty; rebuild then names the disks.")
+  private Set<String> ignoredDisks = Set.of();
+
+  @Option(
       names = "--dry-run",
       description = "Show the plan and change nothing. Exit code 2 if something would change.")
   private boolean dryRun;
@@ -88,7 +97,8 @@ public final class RebuildCommand implements Callable<Integer> {
         TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
     return commandExecution.run(
         new RebuildOperation(
-            new RebuildOperation.RebuildOptions(host, fingerprint, lose, dryRun, consent),
+            new RebuildOperation.RebuildOptions(
+                host, fingerprint, lose, ignoredDisks, dryRun, consent),
             new SshHostKeys()));
   }
 }

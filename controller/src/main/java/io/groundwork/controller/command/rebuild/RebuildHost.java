@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,7 +72,10 @@ final class RebuildHost {
   }
 
   void run(ChangeReview review, Map<String, Facts> facts) {
-    PlanContext planContext = new Preflight(context).preparePlanContext(inOrder(facts));
+    run(review, new Preflight(context).preparePlanContext(inOrder(facts)));
+  }
+
+  private void run(ChangeReview review, PlanContext planContext) {
     Rebuild rebuild =
         review.require(
             planContext,
@@ -94,6 +99,12 @@ final class RebuildHost {
     List<MemberRecovery> away =
         recoveries.stream().filter(r -> !serves(plan, r.component())).toList();
     healthCheck.accept(context, away);
+    Optional<Phase> mounts = MountStage.phase(planContext, Set.of(host.name()));
+    if (mounts.isPresent()) {
+      mountFirst(review, plan, mounts.get());
+      return;
+    }
+    context.stopAtError(UnmountedDisks.check(context, host, options.ignoredDisks()));
     List<String> question = announcePendingEdits(context, planContext, host.name());
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
@@ -117,6 +128,28 @@ final class RebuildHost {
         "the host is back in its cluster: all gates (health checks) passed"
             + (keys.isNeeded() ? "" : ", and no other host was changed"));
     keys.lockOut();
+  }
+
+  /** Mounts the inventory's disks that have a file system, and begins again with their data. */
+  private void mountFirst(ChangeReview review, ClusterPlan plan, Phase mounts) {
+    PlanContext before = plan.planContext();
+    if (options.dryRun()) {
+      announcePendingEdits(context, before, host.name());
+      plan.report(context, true);
+      note("rebuild first mounts the disks; a dry run cannot tell what they hold, or what is lost");
+      return;
+    }
+    review.confirm(options.consent());
+    new StageRunner(context).applyIfDrifted(before, List.of(mounts));
+    PlanContext mounted = new Preflight(context).refreshFacts(before);
+    if (MountStage.phase(mounted, Set.of(host.name())).isPresent()) {
+      throw context.refuse(
+          host.name(),
+          "not rebuilt",
+          "a disk of baseline.disks did not stay mounted",
+          "See why in the journal of the host (journalctl -b), then run this command again.");
+    }
+    run(review, mounted);
   }
 
   /** The installation of the one host. */

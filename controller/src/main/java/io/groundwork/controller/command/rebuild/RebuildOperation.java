@@ -52,14 +52,27 @@ public final class RebuildOperation implements Operation {
    * @param host the name of the host in the inventory
    * @param fingerprint the fingerprint of its new key, as read on the machine; null if not given
    * @param acceptedLosses names of the data that may be lost if no other member has it
+   * @param ignoredDisks UUIDs of disks that are not mounted, and do not have the host's data
    * @param consent is requested if the host would get edits that the others do not have
    */
   public record RebuildOptions(
       String host,
       @Nullable String fingerprint,
       Set<String> acceptedLosses,
+      Set<String> ignoredDisks,
       boolean dryRun,
-      UserConsent consent) {}
+      UserConsent consent) {
+
+    /** Creates options that ignore no disk. */
+    public RebuildOptions(
+        String host,
+        @Nullable String fingerprint,
+        Set<String> acceptedLosses,
+        boolean dryRun,
+        UserConsent consent) {
+      this(host, fingerprint, acceptedLosses, Set.of(), dryRun, consent);
+    }
+  }
 
   public RebuildOperation(RebuildOptions options, HostKeys keys) {
     this.options = options;
