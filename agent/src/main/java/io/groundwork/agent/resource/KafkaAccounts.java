@@ -46,6 +46,10 @@ public record KafkaAccounts(
     List<String> libraries)
     implements KafkaResource {
   private static final String GRANTED = "granted";
+
+  /** A plan's overview leaves out the differences without a wanted value. */
+  private static final String REMOVED = "removed";
+
   private static final int READ_MILLIS = 30_000;
   private static final int CHANGE_MILLIS = 60_000;
 
@@ -80,11 +84,11 @@ public record KafkaAccounts(
     Map<String, String> present = tree.data();
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
     if (removesOthers) {
-      present.forEach((what, state) -> drift.compare(what, state, wanted.getOrDefault(what, "")));
+      present.forEach((what, state) -> drift.compare(what, state, wanted.getOrDefault(what, REMOVED)));
     } else if (!wanted.keySet().containsAll(present.keySet())) {
       try {
         for (String what : review(node::ask).review().takenAway()) {
-          drift.compare(what, GRANTED, "");
+          drift.compare(what, GRANTED, REMOVED);
         }
       } catch (IOException e) {
         drift.compare("record of ACLs", "unknown: " + e.getMessage(), "read");

@@ -50,8 +50,7 @@ public record SecuritySettings(
         @Nullable QuotaSettings defaultQuota,
     @Setting(
             doc =
-                "What happens to users and rights in the cluster that are not listed here: keep, or"
-                    + " remove.",
+                "What happens to users and ACLs that were not created by Groundwork and are not listed here: keep, or remove.",
             value = "keep")
         Others otherUsers,
     @Setting(

@@ -45,7 +45,7 @@ public record ConnectorRemoval(Workers workers, String name) {
       lines.add(
           "its account "
               + WantedConnector.account(name)
-              + " with its rights; with security.other_users: remove, install deletes it");
+              + " with its rights, until an install without the connector's lines");
     }
     lines.add(
         usage
