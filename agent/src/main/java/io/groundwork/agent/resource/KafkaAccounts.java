@@ -84,7 +84,8 @@ public record KafkaAccounts(
     Map<String, String> present = tree.data();
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
     if (removesOthers) {
-      present.forEach((what, state) -> drift.compare(what, state, wanted.getOrDefault(what, REMOVED)));
+      present.forEach(
+          (what, state) -> drift.compare(what, state, wanted.getOrDefault(what, REMOVED)));
     } else if (!wanted.keySet().containsAll(present.keySet())) {
       try {
         for (String what : review(node::ask).review().takenAway()) {

@@ -87,7 +87,8 @@ class TakenAwayRightsIT {
     root.createAcls(List.of(BY_HAND)).all().get();
     inventory.set(USERS + "/ops", READER).remove(CONNECTOR + "/topics/books");
 
-    assertThat(Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(2).out()).contains("ops may ALL topic *: granted -> removed");
+    assertThat(Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(2).out())
+        .contains("ops may ALL topic *: granted -> removed");
     assertThat(run(inventory, "verify").expectExit(3).out()).contains("ops may ALL topic *");
     assertThat(findings(run(inventory, "install", "--limit", "node2").expectExit(0)))
         .contains("acls-left-out");
