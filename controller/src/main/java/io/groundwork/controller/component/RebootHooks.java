@@ -20,7 +20,11 @@ public interface RebootHooks {
   default void checkReboot(
       PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {}
 
-  /** Returns gates that must pass before anything on the host is drained or stopped. */
+  /**
+   * Returns gates that must pass before anything on the host is drained or stopped.
+   *
+   * @param host need not have the component
+   */
   default List<Gate> gatesBeforeReboot(PlanContext planContext, Host host) {
     return List.of();
   }

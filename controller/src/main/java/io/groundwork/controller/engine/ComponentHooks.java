@@ -42,7 +42,8 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
   public List<Gate> gatesBefore(String name) {
     List<Gate> gates = new ArrayList<>();
     drains(name).forEach(drain -> gates.addAll(drain.gatesBefore()));
-    hooks(components(name))
+    // Also those that the inventory does not give the host: they may still run there.
+    hooks(context.runInputs().components().values().stream())
         .forEach(each -> gates.addAll(each.gatesBeforeReboot(planContext, host(name))));
     return gates;
   }

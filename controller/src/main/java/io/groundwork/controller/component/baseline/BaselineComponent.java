@@ -8,12 +8,14 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.check.PortCheck;
+import io.groundwork.controller.component.shared.service.UnlistedMember;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -119,6 +121,13 @@ public final class BaselineComponent implements Component {
   public void preflightConditions(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     FirewallCheck.inspect(planContext, conditions, findings);
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return UnlistedMember.all(planContext).isEmpty()
+        ? LiveChecks.NONE
+        : new FirewallDependants(planContext);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.hosts;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.HostsFile;
@@ -12,6 +13,8 @@ import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RebootHooks;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.shared.check.DiskSpaceCheck;
 import io.groundwork.controller.component.shared.check.LoopbackName;
 import io.groundwork.inventory.ComponentSchema;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -34,7 +38,7 @@ import java.util.stream.Collectors;
  * resolves to 127.0.1.1, the default of Debian's installer, services advertise a loopback address.
  */
 @AutoService(Component.class)
-public final class HostsComponent implements Component {
+public final class HostsComponent implements Component, RebootHooks {
   private static final String NAME = "hosts";
 
   private static final Set<String> FIXED_CHECKS = Set.of("own-name", "peer-names");
@@ -57,7 +61,7 @@ public final class HostsComponent implements Component {
         new HostRequirements()
             .evidence(lines)
             .evidence(RemovedRoles.evidence())
-            .evidence(List.of(Needrestart.DIRECTORY));
+            .evidence(List.of(Needrestart.DIRECTORY, KubernetesCluster.manifests()));
     return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
   }
 
@@ -74,6 +78,12 @@ public final class HostsComponent implements Component {
     HostIdentityCheck.check(planContext, findings);
     DiskSpaceCheck.check(planContext, findings);
     RemovedRoles.check(planContext, findings);
+  }
+
+  @Override
+  public void checkReboot(
+      PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {
+    RemovedRoles.checkReboot(planContext, host, findings);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.hosts;
 
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberComponent;
@@ -8,6 +7,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.UnlistedMember;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -19,13 +19,15 @@ import java.util.List;
  * still needs them is checked by its own component, if the inventory has it.
  */
 final class RemovedRoles {
+  private static final String CHECK = "removed-role";
+
   private RemovedRoles() {}
 
   /** Returns the paths on every host whose state is needed. */
   static List<String> evidence() {
     List<String> paths = new ArrayList<>(FormerEnsemble.evidence());
     for (MemberComponent each : MemberComponent.ALL) {
-      paths.add(ServiceStartRecord.path(unit(each.schema().name())));
+      paths.add(ServiceStartRecord.path(UnlistedMember.unit(each.schema().name())));
       if (each instanceof KafkaClientComponent client) {
         paths.addAll(client.evidence());
       }
@@ -34,28 +36,34 @@ final class RemovedRoles {
   }
 
   static void check(PlanContext planContext, Findings findings) {
-    List<Host> left = FormerEnsemble.of(planContext).members();
-    for (Host host : planContext.inventory().hosts().values()) {
-      Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
-      for (String role : MemberComponent.NAMES) {
-        boolean runs = facts.listeners().stream().anyMatch(each -> each.unit().equals(unit(role)));
-        if (runs
-            && !host.has(role)
-            && !(role.equals(ZooKeeper.NAME) && left.contains(host))
-            && facts.files().containsKey(ServiceStartRecord.path(unit(role)))) {
-          new HostCheck(findings, host.name(), "removed-role")
-              .warning(
-                  unit(role) + " runs, but the host does not have the role " + role,
-                  "Groundwork neither stops it nor looks after it, and its data stays",
-                  "Put the role back. To take the service away, then run groundwork remove --host "
-                      + host.name()
-                      + ", or groundwork reset for a whole cluster.");
-        }
+    for (UnlistedMember member : needed(planContext)) {
+      new HostCheck(findings, member.host().name(), CHECK)
+          .warning(
+              member.seen(),
+              "Groundwork neither stops it nor looks after it, and its data stays",
+              "Put the role back. To take the service away, then run groundwork remove --host "
+                  + member.host().name()
+                  + ", or groundwork reset for a whole cluster.");
+    }
+  }
+
+  /** Refuses a reboot that would stop such a member past the gates of its cluster. */
+  static void checkReboot(PlanContext planContext, Host host, Findings findings) {
+    for (UnlistedMember member : needed(planContext)) {
+      if (member.host().name().equals(host.name())) {
+        new HostCheck(findings, host.name(), CHECK)
+            .error(
+                member.seen(),
+                "the reboot would stop it without asking whether its cluster can do without it",
+                "Put the role back, or leave the machine out: --limit '!" + host.name() + "'");
       }
     }
   }
 
-  private static String unit(String role) {
-    return role + ".service";
+  private static List<UnlistedMember> needed(PlanContext planContext) {
+    List<Host> left = FormerEnsemble.of(planContext).members();
+    return UnlistedMember.all(planContext).stream()
+        .filter(each -> !(each.role().equals(ZooKeeper.NAME) && left.contains(each.host())))
+        .toList();
   }
 }

@@ -66,6 +66,14 @@ public final class WorkloadPhases {
     return new Phase(component, title, Map.of(controlPlane.name(), resources)).withGates(gates);
   }
 
+  /** Checks whether the control plane has the manifest of a workload from an earlier run. */
+  static boolean wasApplied(PlanContext planContext, String component) {
+    return controlPlane(planContext)
+        .map(host -> planContext.facts(host).files().get(KubernetesCluster.manifests()))
+        .filter(directory -> directory.entries().contains(component + ".yaml"))
+        .isPresent();
+  }
+
   /** Returns the directory for the files. */
   public static Resource directory() {
     return new Directory(KubernetesCluster.manifests(), "root", "root", "0700", false);

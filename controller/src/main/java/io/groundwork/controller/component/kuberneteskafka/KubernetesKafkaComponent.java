@@ -18,6 +18,7 @@ import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.StatefulService;
+import io.groundwork.controller.component.kubernetes.UnlistedWorkload;
 import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
@@ -145,7 +146,10 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload, Reboo
     Inventory inventory = planContext.inventory();
     Optional<StatefulService> service = KubernetesKafka.service(inventory);
     Optional<Host> controlPlane = WorkloadPhases.controlPlane(planContext);
-    return service.isEmpty() || controlPlane.isEmpty()
+    if (service.isEmpty()) {
+      return new UnlistedWorkload(planContext, NAME, KubernetesKafka.SERVICE).beforeDraining(host);
+    }
+    return !host.has(NAME) || controlPlane.isEmpty()
         ? List.of()
         : List.of(
             new OtherPodsInSync(

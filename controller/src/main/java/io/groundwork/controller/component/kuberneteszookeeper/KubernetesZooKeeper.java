@@ -23,7 +23,7 @@ public final class KubernetesZooKeeper {
   public static final String NAME = "kubernetes-zookeeper";
 
   /** The name of the service in the cluster. */
-  private static final String SERVICE = "zookeeper";
+  static final String SERVICE = "zookeeper";
 
   private static final int CATCH_UP_SECONDS = 10;
 

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
+import io.groundwork.controller.component.kubernetes.UnlistedWorkload;
 import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
@@ -101,7 +102,11 @@ public final class KubernetesZooKeeperComponent implements KubernetesWorkload, R
   public List<Gate> gatesBeforeReboot(PlanContext planContext, Host host) {
     Optional<StatefulService> service = KubernetesZooKeeper.service(planContext.inventory());
     Optional<Host> controlPlane = WorkloadPhases.controlPlane(planContext);
-    return service.isEmpty() || controlPlane.isEmpty()
+    if (service.isEmpty()) {
+      return new UnlistedWorkload(planContext, NAME, KubernetesZooKeeper.SERVICE)
+          .beforeDraining(host);
+    }
+    return !host.has(NAME) || controlPlane.isEmpty()
         ? List.of()
         : List.of(new OtherMembersServe(controlPlane.get().name(), service.get(), host));
   }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.engine.review;
 
-import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
@@ -133,7 +132,7 @@ public record ComponentChecks(RunContext context) {
         checks.add(
             found -> {
               own.checkChanges(drifted, context.sessionPool(), found);
-              if (writesFiles(plan, component)) {
+              if (appliesEdits(plan)) {
                 own.checkDependants(
                     drifted, (name, host) -> has(plan, name, host), context.sessionPool(), found);
               }
@@ -147,10 +146,8 @@ public record ComponentChecks(RunContext context) {
   }
 
   /** A plan that only starts and stops services applies no edit of the inventory. */
-  private static boolean writesFiles(ClusterPlan plan, Component component) {
-    return plan.phaseList().phases().stream()
-        .anyMatch(
-            each -> each.component().equals(component.schema().name()) && each.has(File.class));
+  private static boolean appliesEdits(ClusterPlan plan) {
+    return plan.phaseList().phases().stream().anyMatch(each -> each.rollingRestartPolicy() == null);
   }
 
   private static boolean has(ClusterPlan plan, String component, String host) {

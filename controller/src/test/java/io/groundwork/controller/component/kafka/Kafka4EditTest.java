@@ -7,7 +7,9 @@ import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.HostsFile;
+import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.FindingText;
@@ -184,6 +186,24 @@ class Kafka4EditTest {
     assertThat(FindingText.problems(cluster.preflight("hosts")))
         .contains(
             "W node3 removed-role: kafka.service runs, but the host does not have the role kafka");
+  }
+
+  @Test
+  void afterAStopAGateFindsTheVoterThatTheFileLacks() {
+    cluster.set("/hosts/node3", "{address: 10.77.0.13, roles: [jdk]}");
+    assertThat(cluster.gates(CONTROLLER)).noneMatch(DeferredCheck.class::isInstance);
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+
+    assertThat(live()).isEmpty();
+    assertThat(cluster.phases(CONTROLLER))
+        .map(Phase::title)
+        .containsSequence("Start", "Review", "Join");
+    assertThat(cluster.gates(CONTROLLER))
+        .filteredOn(DeferredCheck.class::isInstance)
+        .map(gate -> gate.check(quorum))
+        .singleElement()
+        .asString()
+        .contains("Never", "voters that are not in the inventory: 3002");
   }
 
   @Test

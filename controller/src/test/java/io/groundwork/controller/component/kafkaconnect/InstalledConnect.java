@@ -166,6 +166,7 @@ final class InstalledConnect implements NodeQueries {
         .takeWhile(phase -> !phase.has(type))
         .flatMap(phase -> phase.gates().stream())
         .filter(DeferredCheck.class::isInstance)
+        .filter(gate -> !gate.name().equals("all brokers are listed"))
         .map(gate -> gate.check(this))
         .toList();
   }

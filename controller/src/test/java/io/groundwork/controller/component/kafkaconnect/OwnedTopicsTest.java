@@ -11,6 +11,7 @@ import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
+import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.Event;
@@ -169,7 +170,7 @@ class OwnedTopicsTest {
     List<Phase> phases = cluster.hosts.phases("kafka");
     assertThat(phases).map(Phase::title).containsSubsequence("Start", "Review", "Topics");
     assertThat(cluster.hosts.gates("kafka"))
-        .filteredOn(DeferredCheck.class::isInstance)
+        .filteredOn(OwnershipGuard.class::isInstance)
         .map(gate -> gate.check(cluster))
         .singleElement()
         .isInstanceOf(Verdict.Never.class);

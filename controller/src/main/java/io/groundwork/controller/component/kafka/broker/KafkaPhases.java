@@ -106,6 +106,7 @@ public final class KafkaPhases {
   /** Returns the phases, with those that change the cluster before its brokers restart. */
   private List<Phase> phases(List<Phase> topicSettings, Brokers configured, List<Phase> later) {
     List<Phase> guarded = new ArrayList<>();
+    UnlistedBrokers.gate(planContext, brokers).ifPresent(guarded::add);
     new OwnershipGuard(planContext, brokers).gate().ifPresent(guarded::add);
     guarded.addAll(later);
     List<Phase> phases = new ArrayList<>(phases(configured, guarded));

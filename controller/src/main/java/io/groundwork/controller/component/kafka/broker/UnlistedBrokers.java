@@ -3,14 +3,19 @@ package io.groundwork.controller.component.kafka.broker;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.report.Event.Finding;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,11 +33,52 @@ public final class UnlistedBrokers {
     if (!brokers.isServing(planContext) || brokers.isNew(planContext)) {
       return;
     }
-    BrokerSet others = new BrokerSet(brokers.all().stream().map(Broker::id).toList(), true);
-    NodeQuery.ReadOnly query = new KafkaQuery.Assignments(brokers.source(), others, MILLIS);
-    if (!(nodeQueries.ask(brokers.queryHost(), query) instanceof Answer.AssignedPartitions state)) {
-      return;
+    if (ask(brokers, nodeQueries) instanceof Answer.AssignedPartitions state) {
+      check(brokers, state, findings);
     }
+  }
+
+  /** Returns the gate after the start of a cluster that the review could not ask. */
+  static Optional<Phase> gate(PlanContext planContext, Brokers brokers) {
+    return brokers.isServing(planContext) || brokers.isNew(planContext)
+        ? Optional.empty()
+        : Optional.of(new AllListed(brokers).phase());
+  }
+
+  private record AllListed(Brokers brokers) implements DeferredCheck {
+    @Override
+    public String name() {
+      return "all brokers are listed";
+    }
+
+    @Override
+    public String component() {
+      return Broker.NAME;
+    }
+
+    @Override
+    public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
+      Answer answer = ask(brokers, nodeQueries);
+      if (!(answer instanceof Answer.AssignedPartitions state)) {
+        throw new IOException(Verdict.closed(answer).why());
+      }
+      Findings findings = new Findings();
+      UnlistedBrokers.check(brokers, state, findings);
+      return findings.all();
+    }
+  }
+
+  private static BrokerSet others(Brokers brokers) {
+    return new BrokerSet(brokers.all().stream().map(Broker::id).toList(), true);
+  }
+
+  private static Answer ask(Brokers brokers, NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        brokers.queryHost(), new KafkaQuery.Assignments(brokers.source(), others(brokers), MILLIS));
+  }
+
+  private static void check(Brokers brokers, Answer.AssignedPartitions state, Findings findings) {
+    BrokerSet others = others(brokers);
     Set<Integer> ids = new TreeSet<>(state.registeredBrokers());
     state.partitions().forEach(partition -> ids.addAll(partition.replicas()));
     ids.removeIf(id -> !others.contains(id));

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Defines what is installed on controllers, and in which order: see {@link #all()}. */
 public final class ControllerPhases {
@@ -67,7 +68,9 @@ public final class ControllerPhases {
             services,
             new ControllerRollingRestart(controllers, planContext),
             gates,
-            List.of(join()));
+            Stream.concat(
+                    new UnlistedVoters(controllers).gate(planContext).stream(), Stream.of(join()))
+                .toList());
     return Plugins.addTo(phases, planContext);
   }
 

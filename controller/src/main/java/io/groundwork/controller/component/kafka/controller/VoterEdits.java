@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * controller asks only at the addresses that it was started with, so one of these must stay, too.
  */
 public record VoterEdits(PlanContext planContext, Controllers controllers, Findings findings) {
-  private static final int QUORUM_MILLIS = 4000;
   private static final int MILLIS = 30_000;
 
   public void check(NodeQueries nodeQueries) {
@@ -195,27 +193,7 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
 
   /** Refuses an inventory that has lost a voter: its host, its role, or its id. */
   public void checkVoters(NodeQueries nodeQueries) {
-    if (!QuorumLines.staticVoters(planContext).isEmpty()
-        || StorageFormat.isFirstInstallation(planContext)
-        || controllers.reachable().stream().noneMatch(each -> each.process().isListening())) {
-      return;
-    }
-    NodeQuery.ReadOnly query = controllers.quorum(QUORUM_MILLIS);
-    if (nodeQueries.ask(controllers.queryHost(), query) instanceof Answer.Quorum quorum) {
-      List<String> unlisted =
-          quorum.voters().stream()
-              .filter(
-                  voter -> controllers.all().stream().noneMatch(each -> each.id() == voter.id()))
-              .map(voter -> voter.id() + " at " + voter.endpoint())
-              .toList();
-      if (!unlisted.isEmpty()) {
-        refuse(
-            "kafka-controller-members",
-            "the cluster has voters that are not in the inventory: " + String.join(", ", unlisted),
-            "they still count for the majority, whatever the inventory says",
-            "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory.");
-      }
-    }
+    new UnlistedVoters(controllers).review(planContext, nodeQueries, findings);
   }
 
   private void refuse(String check, String seen, String why, String action) {

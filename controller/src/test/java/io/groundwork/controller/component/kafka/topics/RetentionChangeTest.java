@@ -64,7 +64,10 @@ class RetentionChangeTest {
   }
 
   private Gate gate() {
-    return cluster.gates("kafka").stream().filter(Gate::isPrecondition).findFirst().orElseThrow();
+    return cluster.gates("kafka").stream()
+        .filter(TopicsSpared.class::isInstance)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the gate, and the retention lines that are written on a host, in their order. */
@@ -73,7 +76,7 @@ class RetentionChangeTest {
   }
 
   private static List<String> steps(Phase phase, String host) {
-    if (phase.gates().stream().anyMatch(Gate::isPrecondition)) {
+    if (phase.gates().stream().anyMatch(TopicsSpared.class::isInstance)) {
       return List.of("gate");
     }
     return phase.resourcesByHost().getOrDefault(host, List.of()).stream()
@@ -110,7 +113,7 @@ class RetentionChangeTest {
         .singleElement()
         .asString()
         .startsWith("WARNING the brokers' new default would delete about 300 messages");
-    assertThat(cluster.gates("kafka")).noneMatch(Gate::isPrecondition);
+    assertThat(cluster.gates("kafka")).noneMatch(TopicsSpared.class::isInstance);
   }
 
   @ParameterizedTest
