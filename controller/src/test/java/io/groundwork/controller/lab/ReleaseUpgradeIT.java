@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Installs clusters with released versions, and continues with today's code. */
+/** Installs clusters with versions 1.0.0 and 1.1.0, and continues with today's code. */
 @UnderLoad
-@Tag(Suite.RELEASE)
+@Tag(Suite.OLDER_RELEASES)
 @OnLab(value = LabState.BARE, eachTest = true)
 class ReleaseUpgradeIT {
   private static final String USERS =

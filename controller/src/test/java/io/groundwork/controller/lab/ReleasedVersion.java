@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /** Runs a released version. It is taken from this repository's history, and builds itself once. */
 enum ReleasedVersion {
   V1_0_0("bd64e11c"),
-  V1_1_0("a9234dd3");
+  V1_1_0("a9234dd3"),
+  V1_2_0("d42539f2");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
@@ -20,6 +21,8 @@ enum ReleasedVersion {
       git -C "$1" cat-file -e "$3" || { echo "this clone lacks $3: run git fetch --unshallow"; exit 1; }
       rm -rf "$2.part"; mkdir "$2.part"
       git -C "$1" archive "$3" | tar -x -C "$2.part"
+      # Error Prone only checks, and takes most of the time of a build.
+      sed -i '/<arg>-Xplugin:ErrorProne/d' "$2.part/pom.xml"
       mv "$2.part" "$2"
       """;
 

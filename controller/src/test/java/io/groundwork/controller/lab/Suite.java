@@ -74,8 +74,11 @@ public final class Suite {
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
   public static final String PLATFORMS = "platforms";
 
-  /** Clusters that released versions installed. */
+  /** Clusters that the last release installed. */
   static final String RELEASE = "release";
+
+  /** Clusters that the releases before it installed. */
+  static final String OLDER_RELEASES = "older-releases";
 
   /** Kubernetes and what runs on it. */
   static final String KUBERNETES = "kubernetes";

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublicInterfaceTest {
   static List<Path> releases() {
     return List.of(
-        ReleasedSamples.path("interface.txt"), ReleasedSamples.ofSecondRelease("interface.txt"));
+        ReleasedSamples.path("interface.txt"),
+        ReleasedSamples.ofSecondRelease("interface.txt"),
+        ReleasedSamples.ofThirdRelease("interface.txt"));
   }
 
   @ParameterizedTest

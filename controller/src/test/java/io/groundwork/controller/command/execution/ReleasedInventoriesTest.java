@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,13 +41,13 @@ class ReleasedInventoriesTest {
       };
 
   static List<Path> examples() throws IOException {
-    try (Stream<Path> first = Files.list(Path.of("src/test/resources/inventories-1.0.0"));
-        Stream<Path> second = Files.list(Path.of("src/test/resources/inventories-1.1.0"))) {
-      return Stream.concat(first, second)
-          .filter(file -> file.toString().endsWith(".yaml"))
-          .sorted()
-          .toList();
+    List<Path> examples = new ArrayList<>();
+    for (String version : List.of("1.0.0", "1.1.0", "1.2.0")) {
+      try (Stream<Path> files = Files.list(Path.of("src/test/resources/inventories-" + version))) {
+        files.filter(file -> file.toString().endsWith(".yaml")).sorted().forEach(examples::add);
+      }
     }
+    return examples;
   }
 
   @ParameterizedTest

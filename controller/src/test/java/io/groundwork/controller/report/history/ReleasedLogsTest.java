@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads a run log and a saved plan of version 1.0.0. */
+/** Reads run logs and saved plans of versions 1.0.0 and 1.2.0. */
 class ReleasedLogsTest {
   private static final String RUN = "20261226-010629-install-15200";
   private static final Path LOG = ReleasedSamples.path("runs/" + RUN + ".jsonl");
@@ -46,6 +46,19 @@ class ReleasedLogsTest {
     assertThat(plan.inventory()).endsWith("/changed.yaml");
     assertThat(plan.limit()).isEmpty();
     assertThat(RunPage.render(RunLog.read(PLAN), List.of())).contains("num.io.threads=6");
+  }
+
+  @Test
+  void aLogAndAPlanOfTheThirdReleaseOpen() throws IOException {
+    Path file = ReleasedSamples.ofThirdRelease("runs/20261228-035837-install-10553.jsonl");
+    Path plan = ReleasedSamples.ofThirdRelease("partitions.plan");
+    RunLog log = RunLog.read(file);
+
+    assertThat(log.damaged()).isZero();
+    assertThat(log.entries()).hasSameSizeAs(Files.readAllLines(file));
+    assertThat(RunPage.render(log, List.of())).contains("connector sink", "workers joined");
+    assertThat(SavedPlan.read(plan, "1.3.0").inventory()).endsWith("/changed.yaml");
+    assertThat(RunPage.render(RunLog.read(plan), List.of())).contains("rows partitions");
   }
 
   @Test
