@@ -101,12 +101,7 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
       return;
     }
     MirrorRecord next =
-        (stored != null
-                    && hasRoute(stored)
-                    && (stored.origin().isKnown()
-                        || !(readSource(node) instanceof MirrorAnswer.Source))
-                ? stored
-                : withRoute(stored, target, node))
+        (stored == null || needsSource(stored, node) ? withRoute(stored, target, node) : stored)
             .excluding(route.selection().exclude());
     String unused =
         node.change(new MirrorQuery.StoreRecord(route.target(), route.name(), next, CHANGE_MILLIS));
@@ -129,11 +124,15 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
     return null;
   }
 
-  /** An edit that only excludes topics needs no source, which may be gone. */
-  private boolean hasRoute(MirrorRecord stored) {
-    return stored.origin().servers().equals(route.source().servers())
-        && stored.prefix().equals(route.selection().prefix())
-        && stored.topics().equals(topics(stored));
+  /**
+   * The source may be gone. An edit that only excludes topics does without it, and so does a record
+   * that is made from the connector.
+   */
+  private boolean needsSource(MirrorRecord stored, NodeView node) {
+    return !stored.origin().servers().equals(route.source().servers())
+        || !stored.prefix().equals(route.selection().prefix())
+        || !stored.topics().equals(topics(stored))
+        || (!stored.origin().isKnown() && readSource(node) instanceof MirrorAnswer.Source);
   }
 
   private MirrorRecord withRoute(

@@ -77,6 +77,41 @@ class FailoverDifferencesTest extends MirrorCommands {
     assertThat(failOver(Kind.PLANNED)).as(output).isZero();
   }
 
+  private void addSink() {
+    clusters.standby.set(
+        "/components/kafka-connect/connectors/a",
+        "{class: FileStreamSinkConnector, state: stopped, properties: {topics: orders}}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "['*', connect-a] | ['*'] | leaves out: connect-a",
+        "['*'] | ['*', connect-a] | does not copy: connect-a"
+      })
+  void theGroupOfAnOwnSinkIsWrittenOutInBothOrInNeither(
+      String installed, String listed, String seen) {
+    addSink();
+    install("groups", installed);
+    set("groups", listed);
+
+    assertRefused(Kind.PLANNED, seen, "restore groups: " + installed);
+  }
+
+  @Test
+  void aSinkThatTheFileLacksKeepsItsOffsets() {
+    addSink();
+    install("groups", "['*']");
+    clusters.standby.remove("/components/kafka-connect/connectors/a");
+    loseTheSource();
+
+    assertThat(failOver(Kind.GONE)).as(output).isZero();
+
+    assertThat(clusters.translated).isNotEmpty().noneMatch(each -> each.hasGroup("connect-a"));
+  }
+
   @Test
   void aTopicThatAnInstallHasDroppedIsNoLongerNeeded() {
     install("topics", "[books, loans]");

@@ -5,7 +5,6 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.agent.mirror.MirrorRecord.Origin;
 import io.groundwork.agent.mirror.MirrorSelection;
-import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
@@ -115,8 +114,8 @@ public final class MirrorDifferences {
 
   private void compareGroups() {
     String next = restore(InstalledMirror.line("groups", copied.groups()));
-    NameSample lacking = beyond(copied.groups(), listed.groups());
-    NameSample added = beyond(listed.groups(), copied.groups());
+    NameSample lacking = groupsBeyond(copied, listed);
+    NameSample added = groupsBeyond(listed, copied);
     if (!lacking.isEmpty()) {
       // An install leaves the connector of the groups as it is if the inventory has none.
       refuse(
@@ -132,8 +131,12 @@ public final class MirrorDifferences {
     }
   }
 
-  private static NameSample beyond(NamePatterns names, NamePatterns others) {
-    return NameSample.of(names.all().stream().filter(each -> !others.matches(each)).toList());
+  /** The group of a sink of this cluster counts only where it is written out. */
+  private static NameSample groupsBeyond(MirrorSelection one, MirrorSelection other) {
+    return NameSample.of(
+        one.groups().all().stream()
+            .filter(each -> !other.groups().matches(each) || other.ownGroups().matches(each))
+            .toList());
   }
 
   /** Other addresses have the same effect if they reach the source, or if that is gone. */

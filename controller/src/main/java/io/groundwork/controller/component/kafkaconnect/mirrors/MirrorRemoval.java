@@ -1,13 +1,8 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
-import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
-import io.groundwork.agent.mirror.NamePatterns;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
-import io.groundwork.agent.query.MirrorAnswer;
-import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -43,16 +38,9 @@ public record MirrorRemoval(
   /** Reads it. The inventory need not list the mirror any more. */
   public static MirrorRemoval read(Workers workers, String name, NodeQueries nodeQueries)
       throws IOException {
-    NamePatterns none = new NamePatterns(List.of());
-    MirrorSelection selection = new MirrorSelection(name, none, none, "");
+    MirrorSelection selection = MirrorSelection.named(name);
     Brokers brokers = workers.brokers();
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new MirrorQuery.ReadTarget(
-                ClusterLogin.ofMember(brokers.servers()), selection, Mirror.MILLIS));
-    MirrorRecord stored =
-        MirrorAnswer.require(answer, MirrorAnswer.Target.class).mirrors().get(name);
+    MirrorRecord stored = new StandbyQueries(workers, nodeQueries).stored(name).orElse(null);
     Set<String> connectors = ClusterConnectors.read(workers, nodeQueries).byName().keySet();
     Set<String> topics =
         ClusterTopics.reader(brokers, nodeQueries)
