@@ -10,7 +10,6 @@ import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.connect.WorkerGroupReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,7 +102,8 @@ public final class KafkaAccountChanges {
 
   /**
    * Returns the accounts of workers and connectors that the inventory lacks, but that may still
-   * exist. Connect counts as given up once no worker is listed and none runs.
+   * exist. Workers may only be stopped, so Connect counts as given up once its config topic is
+   * gone.
    */
   private Set<String> inUse(WantedAccounts wanted, StoredAccounts stored)
       throws UnansweredException, InterruptedException {
@@ -116,15 +116,14 @@ public final class KafkaAccountChanges {
                 && !user.startsWith(ConnectNames.ACCOUNT_PREFIX));
     return unlisted.isEmpty()
             || wanted.users().contains(ConnectNames.WORKERS_ACCOUNT)
-            || hasRunningWorkers()
+            || hasConfigTopic()
         ? unlisted
         : Set.of();
   }
 
-  private boolean hasRunningWorkers() throws UnansweredException, InterruptedException {
-    return WorkerGroupReader.read(admin, ConnectNames.GROUP, deadline)
-            instanceof Answer.Members members
-        && !members.clientsById().isEmpty();
+  private boolean hasConfigTopic() throws UnansweredException, InterruptedException {
+    return AdminFutures.get(admin.listTopics().names(), "listing topics", deadline)
+        .contains(ConnectNames.CONFIG_TOPIC);
   }
 
   /**

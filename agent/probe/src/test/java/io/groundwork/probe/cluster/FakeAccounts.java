@@ -3,6 +3,7 @@ package io.groundwork.probe.cluster;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
@@ -19,25 +20,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterUserScramCredentialsResult;
-import org.apache.kafka.clients.admin.ClassicGroupDescription;
 import org.apache.kafka.clients.admin.CreateAclsResult;
 import org.apache.kafka.clients.admin.DeleteAclsResult;
 import org.apache.kafka.clients.admin.DescribeAclsResult;
-import org.apache.kafka.clients.admin.DescribeClassicGroupsResult;
 import org.apache.kafka.clients.admin.DescribeUserScramCredentialsResult;
-import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.ListTopicsResult;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
@@ -55,7 +54,7 @@ final class FakeAccounts {
 
   final Map<String, Map<ScramMechanism, Integer>> passwords = new TreeMap<>();
   final Set<String> connectors = new HashSet<>();
-  boolean hasRunningWorker;
+  boolean hasConfigTopic;
   boolean isConfigTopicOffline;
   int changesUntilKilled = Integer.MAX_VALUE;
   private final Map<AclBindingFilter, AclBinding> acls = new HashMap<>();
@@ -140,7 +139,7 @@ final class FakeAccounts {
       case "describeUserScramCredentials" -> describeUsers();
       case "describeAcls" ->
           FakeAdmin.create(DescribeAclsResult.class, KafkaFuture.completedFuture(all()));
-      case "describeClassicGroups" -> describeGroup((Collection<?>) arguments[0]);
+      case "listTopics" -> listTopics();
       case "createAcls" -> {
         limited(arguments[0]).forEach(each -> change(() -> add((AclBinding) each)));
         yield FakeAdmin.create(CreateAclsResult.class, Map.of());
@@ -213,27 +212,10 @@ final class FakeAccounts {
         DescribeUserScramCredentialsResult.class, KafkaFuture.completedFuture(data));
   }
 
-  private Object describeGroup(Collection<?> names) {
-    String name = (String) names.iterator().next();
-    MemberDescription worker =
-        new MemberDescription(
-            "1",
-            Optional.empty(),
-            Optional.empty(),
-            "worker",
-            "",
-            null,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    var group =
-        new ClassicGroupDescription(
-            name,
-            "connect",
-            "",
-            hasRunningWorker ? List.of(worker) : List.of(),
-            ClassicGroupState.STABLE,
-            null);
-    return new DescribeClassicGroupsResult(Map.of(name, KafkaFuture.completedFuture(group)));
+  private Object listTopics() {
+    String name = hasConfigTopic ? ConnectNames.CONFIG_TOPIC : "orders";
+    return FakeAdmin.create(
+        ListTopicsResult.class,
+        KafkaFuture.completedFuture(Map.of(name, new TopicListing(name, Uuid.ONE_UUID, false))));
   }
 }

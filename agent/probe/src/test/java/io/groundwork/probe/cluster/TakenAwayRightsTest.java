@@ -193,15 +193,16 @@ class TakenAwayRightsTest {
   }
 
   @Test
-  void unlistedWorkersAndTheirConnectorsKeepTheirAccountsWhileTheyRun() throws Exception {
+  void unlistedWorkersAndTheirConnectorsKeepTheirAccountsUntilTheConfigTopicIsGone()
+      throws Exception {
     cluster.connectors.add("shop");
-    cluster.hasRunningWorker = true;
+    cluster.hasConfigTopic = true;
     cluster.install(keeping(WORKERS, SHOP));
 
     cluster.install(keeping());
     assertThat(cluster.rights()).containsExactlyInAnyOrder(WORKERS, SHOP);
 
-    cluster.hasRunningWorker = false;
+    cluster.hasConfigTopic = false;
     cluster.install(keeping());
     assertThat(cluster.rights()).isEmpty();
     assertThat(cluster.passwords).isEmpty();

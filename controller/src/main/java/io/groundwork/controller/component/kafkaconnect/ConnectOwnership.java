@@ -129,7 +129,7 @@ record ConnectOwnership(PlanContext planContext) {
         isOnHosts() || !UnlistedWorkers.read(brokers, List.of(), nodeQueries).isEmpty();
     if (hasWorkers) {
       all.add(ofWorkers());
-    } else if (!stored.isEmpty()) {
+    } else if (topics.contains(WorkerTopic.CONFIGS.topic())) {
       // Stopped workers on hosts that the inventory lacks leave no other trace.
       all.add(new KafkaOwnership(List.of(), List.of(), ofWorkers().accounts(), List.of()));
     }
