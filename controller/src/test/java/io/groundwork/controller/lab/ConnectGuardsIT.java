@@ -32,15 +32,20 @@ class ConnectGuardsIT {
     HostsYaml inventory = ConnectWorkers.withOneBroker(lab.up("2").kafka4Inventory());
     ConnectWorkers.add(inventory, ConnectWorkers.VERSION, List.of("node2"))
         .set("/components/kafka/topics", "{rows: {partitions: 1}}")
-        .set(SECURITY, "{encryption: required, other_users: remove}")
-        .set(SECURITY + "/authority", folder.resolve("authority").toString())
+        .set(
+            "/components/kafka/unprotected",
+            "[rows, __consumer_offsets, groundwork-connect-configs, groundwork-connect-offsets, groundwork-connect-status]")
         .set(CONNECTORS + "/old", SINK);
     run(inventory, "install").expectExit(0);
 
-    inventory.set(SECURITY + "/scram_port", "9194");
+    inventory
+        .set(SECURITY, "{encryption: required, other_users: remove}")
+        .set(SECURITY + "/authority", folder.resolve("authority").toString());
     assertThat(refusal(inventory, "install", "--only", "kafka-controller,kafka"))
         .contains("the worker of Kafka Connect on node2 connects to");
-    inventory.remove(SECURITY + "/scram_port").remove(CONNECTORS);
+    run(inventory, "install").expectExit(0);
+
+    inventory.remove(CONNECTORS);
     assertThat(refusal(inventory, "install", "--only", "kafka")).contains("lose their accounts");
 
     inventory.set(ROLES, "[]");
@@ -50,17 +55,20 @@ class ConnectGuardsIT {
 
     run(inventory, "stop").expectExit(0);
     assertThat(run(inventory, "install").expectExit(3).text())
+        .contains("all voters are listed", "all brokers are listed")
         .contains("nothing in use is taken away", "the connector old logs in as connect-old");
 
     // Only a host shows the stopped worker.
     inventory.set(ROLES, "[]");
     assertThat(refusal(inventory, "remove", "--topic", "groundwork-connect-offsets", "--yes"))
         .contains("Kafka Connect keeps the positions");
+    inventory.set(SECURITY + "/other_users", "keep");
+    assertThat(run(inventory, "install").expectExit(0).text())
+        .contains("not in the inventory: connect-old may");
 
     // A renamed sink is refused, and follows once the former one is removed.
     inventory
         .set(ROLES, "[kafka-connect]")
-        .set(SECURITY + "/other_users", "keep")
         .set(CONNECTORS + "/new", SINK)
         .set(CONNECTORS + "/new/properties/consumer.override.group.id", "connect-old");
     assertThat(refusal(inventory, "install"))

@@ -7,14 +7,18 @@ import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,6 +99,12 @@ public final class TwoWorkers implements NodeQueries {
       return new Answer.Members(isRebalancing, Map.copyOf(members));
     } else if (query instanceof ConnectQuery.Connectors && answersRest) {
       return new ConnectAnswer.Connectors(new TreeMap<>(connectors));
+    } else if (query instanceof MirrorQuery.ReadConfigTopic) {
+      return new ConnectAnswer.Connectors(new TreeMap<>(connectors));
+    } else if (query instanceof TopicQuery.Describe) {
+      FakeTopicCluster kafka = new FakeTopicCluster();
+      kafka.topic(WorkerTopic.CONFIGS.topic());
+      return kafka.answer(host, query);
     } else if (query instanceof ConnectQuery.Plugins) {
       return new ConnectAnswer.Plugins(
           loaded.getOrDefault(host, List.of()).stream()

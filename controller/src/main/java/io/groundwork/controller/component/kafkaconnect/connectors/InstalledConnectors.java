@@ -1,30 +1,17 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.mirror.ClusterLogin;
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState;
-import io.groundwork.agent.query.MirrorAnswer;
-import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.topics.ClusterTopics;
-import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorsInKafka;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
-import io.groundwork.controller.component.shared.service.ProgramDirectory;
-import io.groundwork.controller.component.shared.service.TarballService;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads the connectors of a cluster from a worker, or else from the topic that stores them. */
 public record InstalledConnectors(PlanContext planContext, Brokers brokers) {
-  private static final int MILLIS = 60_000;
-
   /**
    * Returns them by name; none if Connect has never run.
    *
@@ -33,21 +20,8 @@ public record InstalledConnectors(PlanContext planContext, Brokers brokers) {
   public Map<String, ConnectorState> read(NodeQueries nodeQueries) throws IOException {
     Optional<ClusterConnectors> reported =
         Workers.of(planContext).flatMap(all -> ClusterConnectors.ifAnswering(all, nodeQueries));
-    if (reported.isPresent()) {
-      return reported.get().byName();
-    }
-    String topic = WorkerTopic.CONFIGS.topic();
-    if (ClusterTopics.reader(brokers, nodeQueries).locate(List.of(topic)).byName().isEmpty()) {
-      return Map.of();
-    }
-    Facts facts = brokers.brokerOn(brokers.queryHost()).process().facts();
-    String libraries =
-        TarballService.home(ProgramDirectory.of(facts, Broker.NAME), "current") + "/libs";
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new MirrorQuery.ReadConfigTopic(
-                ClusterLogin.ofMember(brokers.servers()), topic, libraries, MILLIS));
-    return MirrorAnswer.require(answer, ConnectAnswer.Connectors.class).byName();
+    return reported.isPresent()
+        ? reported.get().byName()
+        : new ConnectorsInKafka(brokers).read(nodeQueries);
   }
 }

@@ -10,10 +10,12 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorsInKafka;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +67,12 @@ record PluginsLoad(
     if (!(answer instanceof Answer.Tree tree)) {
       return Verdict.ofText(answer);
     }
-    List<Refusal> refusals = refusals(PluginListing.parse(tree), nodeQueries);
+    List<Refusal> refusals;
+    try {
+      refusals = refusals(PluginListing.parse(tree), inUse(nodeQueries));
+    } catch (IOException e) {
+      return new Verdict.NotYet("the connectors cannot be read: " + e.getMessage());
+    }
     if (refusals.isEmpty()) {
       String names =
           plugins.isEmpty() ? "built-in ones" : String.join(", ", plugins.byName().keySet());
@@ -82,7 +89,7 @@ record PluginsLoad(
   void report(NodeQueries nodeQueries, Findings findings) {
     // Without a result, the gate decides.
     if (scan(nodeQueries) instanceof Answer.Tree tree) {
-      refusals(PluginListing.parse(tree), nodeQueries)
+      refusals(PluginListing.parse(tree), reportedInUse(nodeQueries).orElse(List.of()))
           .forEach(
               each ->
                   findings.add(
@@ -109,7 +116,7 @@ record PluginsLoad(
     return "Kafka " + alike.get(0).release().version() + " on Java " + jdk.feature();
   }
 
-  private List<Refusal> refusals(PluginListing listing, NodeQueries nodeQueries) {
+  private List<Refusal> refusals(PluginListing listing, List<UsedClass> inUse) {
     List<Refusal> refusals = new ArrayList<>();
     plugins.byName().keySet().forEach(name -> unusable(name, listing).ifPresent(refusals::add));
 
@@ -119,7 +126,7 @@ record PluginsLoad(
         .forEach(row -> available.add(row.className()));
     Predicate<UsedClass> isMissing = used -> available.stream().noneMatch(used::means);
 
-    List<UsedClass> lost = inUse(nodeQueries).stream().filter(isMissing).toList();
+    List<UsedClass> lost = inUse.stream().filter(isMissing).toList();
     for (UsedClass used : lost) {
       refusals.add(
           new Refusal(
@@ -197,26 +204,43 @@ record PluginsLoad(
   }
 
   /**
-   * Returns the classes of the cluster's connectors that are not stopped. A class that the workers
-   * lack already cannot be lost. If no worker answers, no connector is known to run.
+   * Returns the classes of the cluster's connectors that are not stopped. If no worker answers, it
+   * is unknown which ones they lack already. Then only other plug-ins are checked, so that a run
+   * can still repair the workers.
    */
-  private List<UsedClass> inUse(NodeQueries nodeQueries) {
-    List<UsedClass> used = new ArrayList<>();
-    if (!workers.running().isEmpty()
-        && workers.connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
-      present
-          .byName()
-          .forEach(
-              (name, state) -> {
-                if (state.connector().state() != ConnectorState.State.STOPPED) {
-                  used.addAll(UsedClass.in("connector " + name, state.settings()));
-                }
-              });
-      if (workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
-          instanceof ConnectAnswer.Plugins loaded) {
-        used.removeIf(each -> loaded.all().stream().noneMatch(p -> each.means(p.className())));
-      }
+  private List<UsedClass> inUse(NodeQueries nodeQueries) throws IOException {
+    Optional<List<UsedClass>> reported = reportedInUse(nodeQueries);
+    boolean replacesPlugins =
+        alike.stream()
+            .flatMap(each -> each.started().list(Worker.PLUGIN_PATH).stream())
+            .anyMatch(former -> !List.of(plugins.path().split(",", -1)).contains(former));
+    return reported.isEmpty() && replacesPlugins
+        ? classes(new ConnectorsInKafka(workers.brokers()).read(nodeQueries))
+        : reported.orElse(List.of());
+  }
+
+  /** Asks a worker; empty if none answers. A class that the workers lack cannot be lost. */
+  private Optional<List<UsedClass>> reportedInUse(NodeQueries nodeQueries) {
+    if (workers.running().isEmpty()
+        || !(workers.connectors(nodeQueries) instanceof ConnectAnswer.Connectors present)) {
+      return Optional.empty();
     }
+    List<UsedClass> used = classes(present.byName());
+    if (workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
+        instanceof ConnectAnswer.Plugins loaded) {
+      used.removeIf(each -> loaded.all().stream().noneMatch(p -> each.means(p.className())));
+    }
+    return Optional.of(used);
+  }
+
+  private static List<UsedClass> classes(Map<String, ConnectorState> connectors) {
+    List<UsedClass> used = new ArrayList<>();
+    connectors.forEach(
+        (name, state) -> {
+          if (state.connector().state() != ConnectorState.State.STOPPED) {
+            used.addAll(UsedClass.in("connector " + name, state.settings()));
+          }
+        });
     return used;
   }
 }

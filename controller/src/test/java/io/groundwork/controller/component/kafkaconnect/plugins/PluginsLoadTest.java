@@ -130,6 +130,17 @@ class PluginsLoadTest {
   }
 
   @Test
+  void afterAStopAnUnlistedConnectorStillKeepsItsPlugin() {
+    cluster.hosts.set(SETTINGS + "/plugins/old/archive", "/dist/old.zip");
+    cluster.start().hosts.remove(SETTINGS + "/plugins/old");
+    runs(State.RUNNING, Map.of("connector.class", "x.Old"));
+    List.of("c1", "c2").forEach(host -> cluster.hosts.facts(host).withoutListeners());
+
+    assertThat(scan(row(SHOP, true, true)).why())
+        .startsWith("connector unlisted would lose the class x.Old");
+  }
+
+  @Test
   void aStoppedConnectorAndAClassThatIsMissingAlreadyAreNoLoss() {
     runs(State.STOPPED, Map.of("connector.class", "x.Old"), "x.Old");
     assertThat(scan(row(SHOP, true, true))).isInstanceOf(Verdict.Pass.class);

@@ -1,0 +1,45 @@
+package io.groundwork.controller.component.kafkaconnect.cluster;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.TarballService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the connectors from the topic that stores them. No worker needs to run. */
+public record ConnectorsInKafka(Brokers brokers) {
+  private static final int MILLIS = 60_000;
+
+  /**
+   * Returns them by name, each in the state that it was told to have; none if Connect has never
+   * run.
+   *
+   * @throws IOException if Kafka does not answer
+   */
+  public Map<String, ConnectorState> read(NodeQueries nodeQueries) throws IOException {
+    String topic = WorkerTopic.CONFIGS.topic();
+    if (ClusterTopics.reader(brokers, nodeQueries).locate(List.of(topic)).byName().isEmpty()) {
+      return Map.of();
+    }
+    Facts facts = brokers.brokerOn(brokers.queryHost()).process().facts();
+    String libraries =
+        TarballService.home(ProgramDirectory.of(facts, Broker.NAME), "current") + "/libs";
+    Answer answer =
+        nodeQueries.ask(
+            brokers.queryHost(),
+            new MirrorQuery.ReadConfigTopic(
+                ClusterLogin.ofMember(brokers.servers()), topic, libraries, MILLIS));
+    return MirrorAnswer.require(answer, ConnectAnswer.Connectors.class).byName();
+  }
+}
