@@ -14,6 +14,8 @@ import io.groundwork.controller.component.kafkaconnect.connectors.InstalledConne
 import io.groundwork.controller.component.kafkaconnect.connectors.UnlistedConnectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
+import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorOverlap;
 import io.groundwork.controller.component.kafkaconnect.worker.UnlistedWorkers;
 import io.groundwork.controller.report.Event.Finding;
@@ -127,6 +129,13 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
       Map<String, ConnectorState> stored = guard.read(nodeQueries);
       List<Finding> found = new ArrayList<>(guard.ofConnectors(stored));
       guard.wanted().forEach(each -> each.resumption(stored).ifPresent(found::add));
+      if (guard.workers().running().isEmpty()) {
+        Findings ofMirrors = new Findings();
+        for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
+          new MirrorEdits(mirror, nodeQueries, ofMirrors).checkAfterStart(stored);
+        }
+        found.addAll(ofMirrors.all());
+      }
       return found;
     }
   }

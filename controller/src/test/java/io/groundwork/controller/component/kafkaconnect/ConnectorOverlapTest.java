@@ -4,6 +4,7 @@ import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.C
 import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.SINK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.resource.KafkaConnector;
@@ -197,6 +198,23 @@ class ConnectorOverlapTest {
     assertThat(errors()).singleElement().asString().contains("mirror prod would write to h");
     cluster.mirror("topics: ['*'], exclude: [h]");
     assertThat(errors()).isEmpty();
+  }
+
+  @Test
+  void afterAStopAMirrorThatHasFailedOverGetsNoNewConnector() {
+    cluster.mirror("topics: [orders]");
+    cluster.install().stop();
+    cluster.mirrors.replaceAll(
+        (name, each) ->
+            each.with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 1, true)));
+    assertThat(cluster.gatesBefore(Worker.NAME, KafkaConnector.class))
+        .allMatch(Verdict.Pass.class::isInstance);
+
+    cluster.stored.remove("mirror-prod-messages");
+    assertThat(cluster.gatesBefore(Worker.NAME, KafkaConnector.class))
+        .last()
+        .asString()
+        .contains("Never", "one of its connectors is missing");
   }
 
   @Test

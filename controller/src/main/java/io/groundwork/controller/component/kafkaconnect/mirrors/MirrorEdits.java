@@ -21,6 +21,7 @@ import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
@@ -33,7 +34,10 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
         ClusterTopics.canBeRead(mirror.workers().brokers()) ? readTarget() : null;
     MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
     if (stored != null && stored.failover() != null) {
-      checkStillStopped();
+      if (!mirror.workers().running().isEmpty()
+          && mirror.workers().connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
+        checkStillStopped(present.byName());
+      }
       return;
     }
     Answer answer = mirror.readSource(nodeQueries);
@@ -51,9 +55,29 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
       List<MirrorConflict> conflicts = MirrorConflict.find(mirror.selection(), source, target);
       conflicts.forEach(each -> error(each.seen(), each.why(), each.next()));
       if (stored != null && conflicts.isEmpty()) {
-        checkSelectedAgain(stored);
+        checkSelectedAgain(stored, messagesConnector());
       }
       checkBlocks();
+    }
+  }
+
+  /**
+   * Makes the checks that need the workers, once they have started. The resource makes the others.
+   *
+   * @param present the connectors of the cluster
+   * @throws IOException if the cluster does not answer
+   */
+  public void checkAfterStart(Map<String, ConnectorState> present) throws IOException {
+    MirrorRecord stored =
+        MirrorAnswer.require(
+                mirror.standby(nodeQueries).target(mirror.selection()), MirrorAnswer.Target.class)
+            .mirrors()
+            .get(mirror.name());
+    ConnectorState messages = present.get(mirror.selection().messagesConnector());
+    if (stored != null && stored.failover() != null) {
+      checkStillStopped(present);
+    } else if (stored != null && messages != null) {
+      checkSelectedAgain(stored, MirrorConnector.of(messages.settings()));
     }
   }
 
@@ -72,8 +96,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
   }
 
   /** The mirror continues in a topic where it left off, whatever was written there meanwhile. */
-  private void checkSelectedAgain(MirrorRecord stored) {
-    MirrorConnector connector = messagesConnector();
+  private void checkSelectedAgain(MirrorRecord stored, @Nullable MirrorConnector connector) {
     if (connector == null) {
       return;
     }
@@ -142,16 +165,11 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
   }
 
   /** Its connectors carry the mark that keeps them stopped; a new one would not have it. */
-  private void checkStillStopped() {
-    if (mirror.workers().running().isEmpty()
-        || !(mirror.workers().connectors(nodeQueries)
-            instanceof ConnectAnswer.Connectors present)) {
-      return;
-    }
+  private void checkStillStopped(Map<String, ConnectorState> present) {
     MirrorSelection selection = mirror.selection();
-    if (!present.byName().containsKey(selection.messagesConnector())
+    if (!present.containsKey(selection.messagesConnector())
         || (!selection.groups().all().isEmpty()
-            && !present.byName().containsKey(selection.groupsConnector()))) {
+            && !present.containsKey(selection.groupsConnector()))) {
       error(
           "it has failed over, and one of its connectors is missing",
           "a new one would copy from the former source again",
