@@ -1,5 +1,6 @@
 package io.groundwork.agent.facts;
 
+import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.DiskContent;
@@ -52,6 +53,13 @@ final class PathEvidence {
       }
       if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
         facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
+        continue;
+      }
+      if (DataEvidence.isRequest(requestedPath)) {
+        DataEvidence data = DataEvidence.answer(requestedPath, view);
+        facts.put(
+            requestedPath,
+            new Facts.FileFact("other", 0, 0, "", data.content(), data.outdated(), false));
         continue;
       }
       if (requestedPath.equals(Facts.DISK_CONTENTS)) {

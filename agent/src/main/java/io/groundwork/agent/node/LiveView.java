@@ -301,4 +301,9 @@ public class LiveView implements NodeView {
   public List<DiskContent> diskContents() throws IOException {
     return new DiskSurvey(root, commands).all();
   }
+
+  @Override
+  public DirectoryState directoryState(String path) throws IOException {
+    return new DirectoryStates(root).at(at(path));
+  }
 }

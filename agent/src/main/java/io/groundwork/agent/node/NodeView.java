@@ -102,6 +102,9 @@ public interface NodeView {
   /** Returns the block device at a path, following links; null if nothing is there. */
   @Nullable BlockDevice blockDevice(String path) throws IOException;
 
+  /** Returns what is at the path of a data directory, following links. */
+  DirectoryState directoryState(String path) throws IOException;
+
   /** Returns what the block devices hold, mounted or not. */
   List<DiskContent> diskContents() throws IOException;
 

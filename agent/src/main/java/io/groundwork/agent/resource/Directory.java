@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
@@ -24,7 +25,8 @@ import java.util.List;
  * @param group group name or gid
  * @param mode octal, for example 0755
  * @param data whether it contains data. The owner of an existing data directory that is not empty
- *     is never changed; a different owner is an error.
+ *     is never changed; a different owner is an error. One that the node has recorded is never
+ *     created again.
  */
 public record Directory(String path, String owner, String group, String mode, boolean data)
     implements Resource {
@@ -83,6 +85,9 @@ public record Directory(String path, String owner, String group, String mode, bo
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
+    if (data) {
+      DataRecord.read(node).requireInPlace(node, path);
+    }
     Ownership wanted = Ownership.of(node, owner, group);
     PathStatus seen = node.stat(path);
     if (seen == null) {
@@ -193,6 +198,7 @@ public record Directory(String path, String owner, String group, String mode, bo
 
     @Override
     public void apply(Node node, Drift drift) throws IOException {
+      RecordedData.forget(node, path);
       if (isMount(node, path)) {
         for (String name : inside(node)) {
           TreeRemoval.removeTree(node, path + "/" + name);

@@ -132,7 +132,8 @@ public record ExistingDisk(String source, String path) implements Resource {
     return found;
   }
 
-  private boolean isNamed(DiskContent content) {
+  /** Checks whether this is the file system to mount. */
+  public boolean isNamed(DiskContent content) {
     return source.equalsIgnoreCase("UUID=" + content.uuid())
         || source.equals("LABEL=" + content.label());
   }

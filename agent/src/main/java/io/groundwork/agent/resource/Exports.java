@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
@@ -118,6 +119,10 @@ public record Exports(List<Export> exports, boolean live) implements Resource {
       withdraw(node, before);
       node.delete(PATH);
       return;
+    }
+    DataRecord record = DataRecord.read(node);
+    for (Export export : exports) {
+      record.requireInPlace(node, export.path());
     }
     withdraw(node, before.stream().filter(b -> !isWanted(b)).toList());
     ParentDirectories.make(node, PATH);

@@ -60,6 +60,7 @@ public record KafkaControllerRetired(String unit, String directory, List<String>
       throw new IOException(unit + " runs with this directory");
     }
     if (drift.has("name")) {
+      RecordedData.forget(node, directory);
       setAside(node);
     }
     for (String record : forgotten) {

@@ -28,6 +28,7 @@ final class KubeadmReset {
    * @param socket of the container runtime
    */
   static void run(Node node, String socket) throws IOException {
+    RecordedData.forget(node, KubernetesMember.ETCD_DATA);
     CommandResult result =
         node.run(LIMIT, List.of("kubeadm", "reset", "--force", "--cri-socket=" + socket));
     if (!result.ok()) {

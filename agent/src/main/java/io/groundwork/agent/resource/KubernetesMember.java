@@ -48,6 +48,9 @@ public record KubernetesMember(
    */
   public static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
 
+  /** Where etcd keeps its data on a control plane. */
+  public static final String ETCD_DATA = "/var/lib/etcd";
+
   /**
    * kubeadm init replaces the kubelet's first certificate by this one in kubelet.conf when the API
    * server works. After that, it only installs the add-ons.

@@ -79,6 +79,7 @@ public sealed interface Resource
         ProgramFile,
         ProgramLinks,
         ServiceRestarted,
+        RecordedData,
         Repository,
         ServiceStopped,
         SeLinux,

@@ -1,7 +1,9 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.FirewallState;
 import io.groundwork.agent.node.Node;
@@ -42,7 +44,9 @@ public final class FakeNode extends GoldenCaseState implements Node {
     if (files.containsKey(path)) {
       return files.get(path).pathStatus();
     }
-    fact("absent " + path);
+    if (!path.equals(DataRecord.PATH)) {
+      fact("absent " + path);
+    }
     return null;
   }
 
@@ -169,6 +173,11 @@ public final class FakeNode extends GoldenCaseState implements Node {
   @Override
   public List<DiskContent> diskContents() {
     return List.copyOf(contents.values());
+  }
+
+  @Override
+  public DirectoryState directoryState(String path) {
+    throw new AssertionError("not scripted: state of " + path);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
@@ -60,6 +61,14 @@ class ResourceRulesTest {
         new Group("kafka"),
         new User("kafka", "kafka", "/var/lib/kafka", List.of("/var/lib/kafka")),
         new Directory("/var/lib/kafka", "kafka", "kafka", "0750", true),
+        new RecordedData(
+            List.of(
+                new RecordedData.Declared(
+                    "kafka",
+                    new DataDirectory(
+                        "/var/lib/kafka", DataDirectory.Kind.MEMBER, "kafka.service"))),
+            List.of(),
+            List.of()),
         new Directory("/etc/kafka", "root", "kafka", "0755", false),
         new File("/etc/kafka/server.properties", "broker.id=1\n", "root", "kafka", "0640", false),
         new File("/etc/kafka/password", "geheim\n", "kafka", "kafka", "0600", true),

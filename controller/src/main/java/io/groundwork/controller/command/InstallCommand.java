@@ -18,6 +18,7 @@ import io.groundwork.controller.engine.plan.PlanOverview;
 import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.DataDecisions;
 import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -85,6 +87,19 @@ public final class InstallCommand extends HostCommand {
       description = "The cluster was called NAME: record the inventory's name on its hosts.")
   @Nullable String renamedFrom;
 
+  @Option(
+      names = "--lose",
+      paramLabel = "HOST:PATH",
+      description = "Give up the data of this directory, which is gone. May be repeated.")
+  private Set<String> lost = Set.of();
+
+  @Option(
+      names = "--moved",
+      paramLabel = "HOST:PATH",
+      description =
+          "You have copied the data of this directory to the file system that it is on now. May be repeated.")
+  private Set<String> moved = Set.of();
+
   private @Nullable SavedPlan savedPlan;
   private UserConsent consent;
 
@@ -140,13 +155,16 @@ public final class InstallCommand extends HostCommand {
   @Override
   public void run(RunContext context) {
     Preflight preflight = new Preflight(context);
-    ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL, renamedFrom);
+    ChangeReview review =
+        new ChangeReview(
+            context, ChangingCommand.INSTALL, renamedFrom, new DataDecisions(lost, moved));
     PlanContext reached = withSavedValues(preflight.prepareWithAbsentMembers(Access.CHANGE));
     preflight.reportVulnerabilities(reached);
     InstallChange change =
         preflight.observe(reached, hosts -> review.require(hosts, fit -> plan(context, fit)));
     review.confirm(consent, announce(context, change));
     new StageRunner(context).install(change.plan(), change.stages());
+    review.recordData();
     endpoints(context, change.plan().planContext());
   }
 

@@ -8,6 +8,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.apply.StageList;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.GateRunner;
@@ -49,6 +50,7 @@ public final class VerifyCommand extends HostCommand {
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.VERIFY);
     ComponentChecks checks = new ComponentChecks(context);
     checks.reportMachines(all);
+    context.report(new MissingData(context, all).findings());
     checks.reportClusters(all);
     preflight.reportVulnerabilities(all);
     Function<PlanContext, ClusterPlan> planner =

@@ -8,6 +8,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,18 @@ public interface Component {
    */
   default HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements();
+  }
+
+  /**
+   * Says how the hosts show that a missing data directory was in use, although its host has no
+   * record of it: it was reinstalled, or an earlier version installed it.
+   *
+   * @param path declared in {@link #requirements}
+   * @return a clause such as "it is exported"; empty for a new directory
+   */
+  default Optional<String> useOfDirectory(
+      PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
+    return Optional.empty();
   }
 
   /** Checks the plan against the facts before anything is changed. Errors stop the run. */

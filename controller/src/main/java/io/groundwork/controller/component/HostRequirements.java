@@ -1,5 +1,7 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostRequirements {
   private final List<ArchiveSpec> archives = new ArrayList<>();
   private final List<RequiredPort> ports = new ArrayList<>();
-  private final List<String> dataDirectories = new ArrayList<>();
+  private final List<DataDirectory> dataDirectories = new ArrayList<>();
   private final Set<String> evidencePaths = new LinkedHashSet<>();
   private final Set<String> waivers = new LinkedHashSet<>();
   private final Set<String> fixedChecks = new LinkedHashSet<>();
@@ -45,9 +47,15 @@ public final class HostRequirements {
     return this;
   }
 
-  /** Adds directories that hold the component's data, or will hold it. */
-  public HostRequirements data(Collection<String> directories) {
-    dataDirectories.addAll(directories);
+  /**
+   * Declares directories that hold the component's data, or will hold it. The host records them,
+   * and neither a run nor the unit goes on without their data.
+   */
+  public HostRequirements data(Collection<String> paths, DataDirectory.Kind kind, String unit) {
+    for (String path : paths) {
+      dataDirectories.add(new DataDirectory(path, kind, unit));
+      evidencePaths.add(DataEvidence.directory(path));
+    }
     return this;
   }
 
@@ -118,6 +126,10 @@ public final class HostRequirements {
   }
 
   public List<String> dataDirectories() {
+    return dataDirectories.stream().map(DataDirectory::path).toList();
+  }
+
+  public List<DataDirectory> declaredData() {
     return List.copyOf(dataDirectories);
   }
 

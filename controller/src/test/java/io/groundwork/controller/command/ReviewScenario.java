@@ -76,6 +76,7 @@ final class ReviewScenario {
   final FakeComponent keeper;
   boolean dryRun;
   boolean deletesData;
+  Set<String> lost = Set.of();
 
   ReviewScenario() {
     for (String host : List.of("a", "b", "c")) {
@@ -192,11 +193,7 @@ final class ReviewScenario {
       case REBUILD ->
           new RebuildOperation(
               new RebuildOptions(
-                  "c",
-                  FakeHostKeys.NEW,
-                  deletesData ? Set.of("orders") : Set.of(),
-                  dryRun,
-                  consent),
+                  "c", FakeHostKeys.NEW, deletesData ? Set.of("orders") : lost, dryRun, consent),
               trustedKeys());
       case RESET -> new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent);
       case HAND_BACK -> new ResetOperation(!dryRun, null, true, consent);

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine;
 
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -59,6 +60,7 @@ public class FakeComponent implements Component, StorageProvider {
   public final List<TakeoverTarget> takeovers = new ArrayList<>();
   public @Nullable String changeSinceTakeover;
   public final List<String> dataDirectories = new ArrayList<>();
+  public DataDirectory.Kind dataKind = DataDirectory.Kind.MEMBER;
   public final FakeRecovery recovery;
   public final List<String> needs = new ArrayList<>();
   public @Nullable Integer memberId;
@@ -112,7 +114,8 @@ public class FakeComponent implements Component, StorageProvider {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    HostRequirements requirements = new HostRequirements().data(dataDirectories);
+    HostRequirements requirements =
+        new HostRequirements().data(dataDirectories, dataKind, name + ".service");
     takeovers.forEach(requirements::takeover);
     return requirements;
   }

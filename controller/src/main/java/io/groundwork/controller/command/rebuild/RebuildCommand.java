@@ -56,11 +56,11 @@ public final class RebuildCommand implements Callable<Integer> {
 
   @Option(
       names = "--lose",
-      paramLabel = "TOPIC",
+      paramLabel = "NAME",
       split = ",",
       description =
-          "Topics whose data may be lost, separated by commas. Required only if no other broker"
-              + " has the data; rebuild then names the topics.")
+          "Topics, and paths of exports and volumes, whose data may be lost, separated by commas."
+              + " Required only if no other host has the data; rebuild then names them.")
   private Set<String> lose = Set.of();
 
   @Option(

@@ -87,7 +87,9 @@ final class RebuildHost {
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
         .forEach(context.hostOutcomes()::markComplete);
-    if (rebuild.isEmpty()) {
+    LostDirectories lost = LostDirectories.of(context, planContext, host, rebuild.isEmpty());
+    if (rebuild.isEmpty() && !lost.needsConsent()) {
+      context.stopAtError(lost.whileInUse());
       verifyUnchanged(plan);
       if (!options.dryRun()) {
         review.confirm(options.consent());
@@ -105,6 +107,7 @@ final class RebuildHost {
       return;
     }
     context.stopAtError(UnmountedDisks.check(context, host, options.ignoredDisks()));
+    context.stopAtError(lost.findings(options.acceptedLosses()));
     List<String> question = announcePendingEdits(context, planContext, host.name());
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
@@ -122,8 +125,10 @@ final class RebuildHost {
             .toList());
     requireLossesAccepted(away, planContext);
     context.cancellation().throwIfCancelled();
+    review.forgetData(lost.all());
     keys.record();
     new StageRunner(context, gateRunner.withTimeouts(this::timeout)).finish(plan);
+    review.recordData();
     note(
         "the host is back in its cluster: all gates (health checks) passed"
             + (keys.isNeeded() ? "" : ", and no other host was changed"));

@@ -14,6 +14,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -117,6 +118,10 @@ public final class StatusReader {
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stopLines));
     lines.addAll(HostExecutor.join(unprotected));
+    for (Finding gone : new MissingData(context, planContext).findings()) {
+      String text = gone.seen() + ". " + gone.action();
+      lines.add(new StatusLine("disks", gone.host(), gone.check(), gone.level(), text));
+    }
     lines.addAll(diskLines(HostExecutor.join(disks)));
     lines.addAll(expiries(context, planContext));
     return new ClusterAnswers(

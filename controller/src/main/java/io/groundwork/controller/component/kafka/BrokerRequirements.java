@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.HostRequirements;
@@ -40,7 +41,7 @@ final class BrokerRequirements {
     HostRequirements requirements =
         new HostRequirements()
             .archive(archive(host))
-            .data(settings.logDirs())
+            .data(settings.logDirs(), DataDirectory.Kind.MEMBER, Broker.UNIT)
             .heap(settings.heap().bytes())
             .properties(settings.properties())
             .waivers(List.of(PathFileSystem.DATA_PLACE, UnencryptedClients.NAME))

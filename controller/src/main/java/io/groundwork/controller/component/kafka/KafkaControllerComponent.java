@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
@@ -111,7 +112,7 @@ public final class KafkaControllerComponent implements MemberComponent {
     peers.addAll(inventory.with(Broker.NAME));
     HostRequirements requirements =
         new HostRequirements()
-            .data(data)
+            .data(data, DataDirectory.Kind.MEMBER, Controllers.UNIT)
             .properties(settings.properties())
             .heap(settings.heap().bytes())
             .waivers(List.of(PathFileSystem.DATA_PLACE))

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -125,7 +126,7 @@ public final class KafkaConnectComponent
     List<String> data = List.of(Worker.DATA);
     HostRequirements requirements =
         new HostRequirements()
-            .data(data)
+            .data(data, DataDirectory.Kind.SCRATCH, Worker.UNIT)
             .properties(settings.properties())
             .heap(settings.heap().bytes())
             .ports(

@@ -2,6 +2,8 @@ package io.groundwork.controller.component.kubeadm;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
@@ -95,6 +97,10 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
               .downloadedOn(each.download()));
     }
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
+    if (cluster != null && KubeNode.settings(host).controlPlane()) {
+      requirements.data(
+          List.of(KubernetesMember.ETCD_DATA), DataDirectory.Kind.STORE, KubeNode.UNIT);
+    }
     if (cluster != null) {
       cluster.images().forEach(each -> requirements.archive(file("images", each)));
       SourceFile network = cluster.network();
@@ -103,6 +109,15 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
       }
     }
     return requirements;
+  }
+
+  @Override
+  public Optional<String> useOfDirectory(
+      PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
+    return KubeNode.isMember(host, planContext.facts(host))
+            && planContext.facts(host).files().containsKey(KubernetesMember.ETCD)
+        ? Optional.of("this machine runs a member of etcd")
+        : Optional.empty();
   }
 
   private static ArchiveSpec file(String setting, SourceFile file) {

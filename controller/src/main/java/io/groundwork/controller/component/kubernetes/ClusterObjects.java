@@ -8,6 +8,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,14 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
                     row.get(5),
                     row.get(6)))
         .toList();
+  }
+
+  /** Says which claim has the volume on a directory of a host; empty if none has. */
+  public Optional<String> describeClaim(Host host, String path) {
+    return claimedVolumes().stream()
+        .filter(volume -> volume.name().equals(StaticVolumes.StaticVolume.name(host, path)))
+        .map(volume -> "it is the volume of the claim " + volume.namespace() + "/" + volume.claim())
+        .findFirst();
   }
 
   /** Refuses another namespace for an installed service: its pods there would have new volumes. */

@@ -49,7 +49,7 @@ public record StaticVolumes(String title, List<StaticVolume> volumes) {
           purpose);
     }
 
-    private static String name(Host host, String path) {
+    static String name(Host host, String path) {
       return (host.name() + path)
           .toLowerCase(Locale.ROOT)
           .replaceAll("[^a-z0-9]+", "-")

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubernetesstorage;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.Directory;
@@ -15,6 +16,8 @@ import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.StorageProvider;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
@@ -72,10 +75,19 @@ public final class KubernetesStorageComponent implements KubernetesWorkload, Sto
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
     List<String> paths = paths(host);
-    HostRequirements requirements = new HostRequirements().data(paths).evidence(paths);
+    HostRequirements requirements =
+        new HostRequirements()
+            .data(paths, DataDirectory.Kind.VOLUME, KubeNode.UNIT)
+            .evidence(paths);
     return paths.isEmpty()
         ? requirements
         : requirements.waivers(List.of(PathFileSystem.DATA_PLACE));
+  }
+
+  @Override
+  public Optional<String> useOfDirectory(
+      PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
+    return new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
   }
 
   private static List<String> paths(Host host) {
@@ -109,7 +121,7 @@ public final class KubernetesStorageComponent implements KubernetesWorkload, Sto
               + " "
               + path);
     } else {
-      check.pass(path + (directory == null ? " will be created" : " can be used"));
+      check.pass(path + (directory == null ? " does not exist yet" : " can be used"));
     }
   }
 

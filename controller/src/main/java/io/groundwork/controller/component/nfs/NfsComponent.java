@@ -2,6 +2,7 @@ package io.groundwork.controller.component.nfs;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -24,6 +25,7 @@ import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -47,6 +49,10 @@ public final class NfsComponent implements Component, StorageProvider {
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements()
         .ports(ports(inventory, host))
+        .data(
+            NfsHosts.exports(host).stream().map(ExportSetting::path).distinct().toList(),
+            DataDirectory.Kind.EXPORT,
+            NfsHosts.UNIT)
         .ports(NfsVersions.clientPorts(inventory, host))
         .evidence(List.of(NfsVersions.SERVER_DROP_IN, NfsVersions.STATD_DROP_IN))
         .waivers(
@@ -75,6 +81,14 @@ public final class NfsComponent implements Component, StorageProvider {
     return NfsVersions.serverPorts(host).stream()
         .map(port -> port.from(clients).fromNetworks(networks))
         .toList();
+  }
+
+  @Override
+  public Optional<String> useOfDirectory(
+      PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
+    return WithdrawnExports.exported(planContext.facts(host)).anyMatch(path::equals)
+        ? Optional.of(Exports.PATH + " lists it")
+        : Optional.empty();
   }
 
   @Override

@@ -11,14 +11,19 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Defines what is installed on servers and clients, and in which order: see {@link #all()}. */
 final class NfsPhases {
@@ -96,7 +101,11 @@ final class NfsPhases {
   private List<Resource> serverResources(Host host) {
     List<Export> exports = new ArrayList<>();
     for (ExportSetting one : NfsHosts.exports(host)) {
-      one.clients().forEach((c, options) -> exports.add(new Export(one.path(), c, options)));
+      one.clients()
+          .forEach(
+              (c, options) ->
+                  exports.add(
+                      new Export(one.path(), c, withMountPoint(host, one.path(), options))));
     }
     if (exports.isEmpty()) {
       boolean left = planContext.facts(host).files().containsKey(Exports.PATH);
@@ -105,6 +114,34 @@ final class NfsPhases {
     return NfsKernelSupport.serves(host, planContext.facts(host))
         ? List.of(NfsVersions.service(host, planContext.facts(host)), new Exports(exports, true))
         : List.of(new Exports(exports, false));
+  }
+
+  /** Lets the server export a directory on a disk of its own only while that disk is mounted. */
+  private List<String> withMountPoint(Host host, String path, List<String> options) {
+    boolean isSet = options.stream().anyMatch(option -> option.matches("(mountpoint|mp)(=.*)?"));
+    return Stream.concat(
+            options.stream(),
+            mountPoint(host, path)
+                .filter(point -> !isSet && point.matches("[\\w./@+-]+"))
+                .map(point -> "mountpoint=" + point)
+                .stream())
+        .toList();
+  }
+
+  /** Older servers do not take a bind mount within one file system for a mount point. */
+  private Optional<String> mountPoint(Host host, String path) {
+    Facts facts = planContext.facts(host);
+    Optional<String> present =
+        PathFileSystem.findMount(facts, path)
+            .filter(mount -> !mount.path().equals("/"))
+            .filter(
+                mount ->
+                    PathFileSystem.findMount(facts, mount.path().replaceFirst("/[^/]*$", ""))
+                        .filter(parent -> parent.source().equals(mount.source()))
+                        .isEmpty())
+            .map(Facts.Mount::path);
+    return Stream.concat(present.stream(), DataDisks.mountsContaining(host, List.of(path)).stream())
+        .max(Comparator.comparingInt(String::length));
   }
 
   /**

@@ -98,7 +98,7 @@ final class NfsPreflight {
           "only directories can be exported",
           "Move it to another place, or export another path.");
     } else {
-      check.pass(path + (there == null ? " will be created" : " exists"));
+      check.pass(path + (there == null ? " does not exist yet" : " exists"));
     }
   }
 

@@ -23,11 +23,14 @@ final class WithdrawnExports {
 
   private WithdrawnExports() {}
 
-  private static List<String> of(Host host, Facts facts) {
+  /** Returns the paths in the host's exports file. */
+  static Stream<String> exported(Facts facts) {
     FileFact file = facts.files().get(LINES);
-    return (file == null ? "" : file.content())
-        .lines()
-        .map(line -> line.split(" ", 2)[0])
+    return (file == null ? "" : file.content()).lines().map(line -> line.split(" ", 2)[0]);
+  }
+
+  private static List<String> of(Host host, Facts facts) {
+    return exported(facts)
         .filter(path -> NfsHosts.exports(host).stream().noneMatch(each -> each.path().equals(path)))
         .distinct()
         .toList();

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.pulsar;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
@@ -12,9 +13,11 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
@@ -28,6 +31,7 @@ import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -70,7 +74,16 @@ public final class PulsarComponent implements KubernetesWorkload {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    return new HostRequirements().data(List.of(settings(host).directory()));
+    List<Host> hosts = PodPlacement.of(inventory, NAME).hosts();
+    List<String> paths =
+        new PulsarVolumes(settings(host), hosts.isEmpty() ? List.of(host) : hosts).paths(host);
+    return new HostRequirements().data(paths, DataDirectory.Kind.POD_STORE, KubeNode.UNIT);
+  }
+
+  @Override
+  public Optional<String> useOfDirectory(
+      PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
+    return new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
   }
 
   @Override

@@ -56,6 +56,10 @@ record PulsarVolumes(PulsarSettings settings, List<Host> hosts) {
         : new Directory(path(purpose), USER, "root", MODE, true);
   }
 
+  List<String> paths(Host host) {
+    return sizes(host).keySet().stream().map(this::path).toList();
+  }
+
   List<Resource> directories(Host host) {
     return sizes(host).keySet().stream().map(this::directory).toList();
   }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.takeover.TakeoverTarget.Role;
@@ -83,7 +84,7 @@ public final class ZooKeeperComponent implements MemberComponent {
     }
     return requirements
         .archive(archive(host))
-        .data(data)
+        .data(data, DataDirectory.Kind.MEMBER, ZooKeeper.UNIT)
         .heap(ZooKeeper.settings(host).heap().bytes())
         .properties(ZooKeeper.settings(host).properties())
         .waivers(List.of(PathFileSystem.DATA_PLACE))

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.facts;
 
+import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.Answer;
@@ -118,6 +119,7 @@ final class GatherFacts {
             List.of(
                 FormerMember.RECORDS,
                 RebootQuery.RECORD,
+                DataEvidence.RECORD,
                 ClusterRecord.EVIDENCE,
                 InventoryHistory.EVIDENCE));
     if (access == Access.DESCRIBE) {

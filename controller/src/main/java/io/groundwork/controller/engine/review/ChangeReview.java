@@ -5,6 +5,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.apply.PendingTakeovers;
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.gate.ClockCorrect;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PlanEffects;
@@ -34,6 +35,8 @@ public final class ChangeReview {
   private final RunContext context;
   private final ChangingCommand command;
   private final ClusterRecords records;
+  private final DataRecords dataRecords;
+  private final DataReview dataReview;
   private final Set<String> identified = new HashSet<>();
   private final Set<Finding> warned = new HashSet<>();
   private final Set<String> losses = new LinkedHashSet<>();
@@ -42,16 +45,22 @@ public final class ChangeReview {
   private @Nullable OlderInventory older;
 
   public ChangeReview(RunContext context, ChangingCommand command) {
-    this(context, command, null);
+    this(context, command, null, DataDecisions.NONE);
   }
 
   /**
    * @param formerName the cluster's former name, if the user confirms that it was renamed
    */
-  public ChangeReview(RunContext context, ChangingCommand command, @Nullable String formerName) {
+  public ChangeReview(
+      RunContext context,
+      ChangingCommand command,
+      @Nullable String formerName,
+      DataDecisions decisions) {
     this.context = context;
     this.command = command;
     this.records = new ClusterRecords(context, formerName);
+    this.dataRecords = new DataRecords(context);
+    this.dataReview = new DataReview(context, decisions);
   }
 
   /**
@@ -66,6 +75,10 @@ public final class ChangeReview {
         stopAtError(Round.IDENTITY, hosts);
       } catch (RunAbortedException e) {
         warnIfOlder(hosts, null);
+        if (Exemptions.reason(command, ReviewCheck.DATA).isEmpty()) {
+          // A missing disk is often the cause of the error.
+          dataReview.hints(hosts).forEach(context::report);
+        }
         throw e;
       }
       if (!command.appliesInventory()) {
@@ -163,9 +176,27 @@ public final class ChangeReview {
     }
     context.cancellation().throwIfCancelled();
     context.sessionPool().allowChanges();
-    if (command.appliesInventory()) {
-      records.write(change.plan(), List.of(history.records(change.plan())));
+    if (command == ChangingCommand.HAND_BACK && change.removal() != null) {
+      // The former installation may use the same unit, with other directories.
+      records.apply(List.of(dataRecords.release(change.removal(), false)));
     }
+    if (command.appliesInventory()) {
+      records.write(
+          change.plan(),
+          List.of(
+              history.records(change.plan()),
+              dataRecords.begin(change.plan(), dataReview.accepted())));
+    }
+  }
+
+  /** Lets the hosts forget data directories whose loss the command has had accepted. */
+  public void forgetData(List<GoneDirectory> lost) {
+    records.apply(List.of(dataRecords.forget(lost)));
+  }
+
+  /** Records the data directories that the change has created, once it has been carried out. */
+  public void recordData() {
+    records.apply(List.of(dataRecords.pending()));
   }
 
   /** Updates the hosts' records of their cluster, once the removal has been carried out. */
@@ -173,6 +204,9 @@ public final class ChangeReview {
     IntendedChange change = requirePassed();
     IntendedChange.Removal removal = change.removal();
     if (removal != null) {
+      if (command != ChangingCommand.HAND_BACK) {
+        records.apply(List.of(dataRecords.release(removal, !change.deletesData())));
+      }
       records.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);
     }
   }
@@ -198,7 +232,12 @@ public final class ChangeReview {
         && change.removal() == null
         && change.outage() == null
         && !change.deletesData()) {
-      return List.of();
+      // An export or a volume can lose its data without any drift.
+      return switch (check) {
+        case DATA -> dataReview.check(change.plan(), List.of(), losses);
+        case DELETION -> losses.isEmpty() ? List.of() : records.checkDeletion();
+        default -> List.of();
+      };
     }
     ClusterPlan plan = change.plan();
     PlanContext hosts = plan.planContext();
@@ -219,7 +258,7 @@ public final class ChangeReview {
       case REMOVAL -> components.removal(change);
       case DEPENDANTS -> new StorageDependants(context).check(change, outages);
       case TAKEOVERS -> PendingTakeovers.check(own, plan);
-      case DATA -> change.membersWithoutData(context.sessionPool());
+      case DATA -> dataReview.check(plan, change.membersWithoutData(context.sessionPool()), losses);
       case FILES -> ChangedFiles.findings(change.inventoryPlan());
       case CHANGES -> components.changes(plan, losses);
       case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();

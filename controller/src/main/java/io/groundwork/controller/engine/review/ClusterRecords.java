@@ -288,7 +288,8 @@ final class ClusterRecords {
     return key.substring(0, key.lastIndexOf('.'));
   }
 
-  private void apply(List<Map<String, Resource>> records) {
+  /** Changes records, with one request to each host. */
+  void apply(List<Map<String, Resource>> records) {
     Map<String, List<Resource>> changes = new TreeMap<>();
     for (Map<String, Resource> each : records) {
       each.forEach(

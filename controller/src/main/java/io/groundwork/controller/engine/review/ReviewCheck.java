@@ -28,7 +28,7 @@ public enum ReviewCheck {
   DEPENDANTS(Round.PLAN),
   /** The nodes can carry out their take-overs. */
   TAKEOVERS(Round.PLAN),
-  /** No member starts without the data that the others rely on. */
+  /** No data directory has lost its data, and no member starts without what the others rely on. */
   DATA(Round.PLAN),
   /** No service starts with files that differ from the inventory. */
   FILES(Round.PLAN),

@@ -25,6 +25,7 @@ public record KubeNode(
   private static final Function<Inventory, List<Host>> CONTROL_PLANES =
       inventory -> inventory.with(NAME).stream().filter(h -> settings(h).controlPlane()).toList();
 
+  public static final String UNIT = "kubelet.service";
   public static final String MEMBER = "/etc/kubernetes/kubelet.conf";
   public static final String PACKAGED_KUBEADM = "/usr/bin/kubeadm";
   public static final String BRIDGE = "/proc/sys/net/bridge";

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.shared.check;
 
+import io.groundwork.agent.data.DataGuard;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -52,7 +53,7 @@ public final class UnitDropIns {
   /** Returns whether the unit has drop-ins. */
   public static boolean exist(Facts facts, String unit) {
     Facts.FileFact directory = facts.files().get(place(unit));
-    return directory != null && directory.entries().stream().anyMatch(n -> n.endsWith(".conf"));
+    return directory != null && directory.entries().stream().anyMatch(UnitDropIns::isOfOthers);
   }
 
   /** Warns about each drop-in. */
@@ -62,7 +63,7 @@ public final class UnitDropIns {
       return;
     }
     for (String name : directory.entries()) {
-      if (name.endsWith(".conf")) {
+      if (isOfOthers(name)) {
         new HostCheck(findings, host, NAME)
             .warning(
                 place(unit) + "/" + name + " changes " + unit,
@@ -71,5 +72,9 @@ public final class UnitDropIns {
                 "Keep it if you need it, but use the settings of the inventory where they exist.");
       }
     }
+  }
+
+  private static boolean isOfOthers(String name) {
+    return name.endsWith(".conf") && !name.equals(DataGuard.DROP_IN);
   }
 }

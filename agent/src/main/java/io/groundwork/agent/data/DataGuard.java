@@ -1,0 +1,123 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The files with which systemd compares a unit's directories with the record before each start,
+ * also while Groundwork does not run. They are drop-ins, so that no unit changes and none restarts.
+ */
+public record DataGuard(DataRecord record) {
+  public static final String PROGRAM = "/var/lib/groundwork/data-guard";
+
+  /** The name of the drop-in of each unit. */
+  public static final String DROP_IN = "groundwork-data.conf";
+
+  private static final int MOST = 1 << 16;
+
+  private static final String SCRIPT =
+      """
+      #!/bin/sh
+      # Written by Groundwork. data-guard UNIT fails if a data directory of the unit is gone.
+      # An NFS export that is gone is commented out instead, so that the others are served.
+      record=${2:-/var/lib/groundwork/data}
+      exports=${3:-/etc/exports.d/groundwork.exports}
+      tab=$(printf '\\t')
+      [ -f "$record" ] || exit 0
+
+      mounted() { findmnt -n -o "$@" | tail -n 1; }
+
+      same_file_system() {
+        [ "$(mounted TARGET -T "$path")" = "$(mounted TARGET "$mount")" ] || return 1
+        [ "$mount" != / ] || return 0
+        now=$(mounted FSTYPE -T "$path")
+        [ "${now:-$type}" = "$type" ] || return 1
+        now=$(mounted UUID -T "$path")
+        [ "$uuid" = - ] || [ "${now:-$uuid}" = "$uuid" ]
+      }
+
+      # Prints why the path does not have the recorded data; nothing if it has.
+      difference() {
+        first=$({ ls -A "$path/" 2>/dev/null || echo unreadable; } | grep -vx -m 1 'lost+found')
+        if [ ! -d "$path" ]; then
+          # The kubelet itself refuses a missing volume, and goes on with the other pods.
+          case $kind/$expected in volume/* | pod_store/* | */nothing) ;; *) echo 'is gone' ;; esac
+        elif ! same_file_system; then
+          echo 'lies on another file system'
+        elif [ -z "$first" ] && [ "$expected" = files ]; then
+          echo 'is empty'
+        elif [ -z "$first" ] && [ "$expected" = same_directory ] && [ "$(stat -L -c %i "$path")" != "$inode" ]; then
+          echo 'was replaced by an empty directory'
+        fi
+      }
+
+      # The option mountpoint does the same for a disk that is not mounted, and ends with its mount.
+      withhold() {
+        present=$(mounted TARGET "$mount")
+        lines=$(printf '%s\\n' "$lines" | while IFS= read -r line; do
+          case $line in "$path "*) ;; *) printf '%s\\n' "$line" && continue ;; esac
+          case $present:$line in :*mountpoint=*) ;; *) printf '# data gone: ' ;; esac
+          printf '%s\\n' "$line"
+        done)
+      }
+
+      before=$([ "$1" != nfs-server.service ] || cat "$exports" 2>/dev/null)
+      lines=$(printf '%s\\n' "$before" | sed 's/^# data gone: //')
+      failed=0
+      while IFS=$tab read -r _ kind unit use expected inode type uuid mount path; do
+        [ "$unit" = "$1" ] && [ "$use" = used ] && [ "$kind" != scratch ] || continue
+        why=$(difference)
+        [ -n "$why" ] || continue
+        echo "data-gone: $path $why; its data was on $mount. Mount the disk, or run groundwork plan." >&2
+        if [ "$kind" = export ]; then withhold; else failed=1; fi
+      done <"$record"
+
+      if [ "$lines" != "$before" ]; then
+        printf '%s\\n' "$lines" >"$exports.new" && mv "$exports.new" "$exports" || exit 1
+        # As in the server's own unit, another export that fails does not stop the server.
+        exportfs -r
+      fi
+      exit $failed
+      """;
+
+  /** Returns the files by path; none for a record without directories in use. */
+  public Map<String, String> files() {
+    Map<String, String> files = new LinkedHashMap<>();
+    for (RecordedDirectory entry : record.entries()) {
+      DataDirectory directory = entry.directory();
+      if (entry.isInUse() && directory.kind() != Kind.SCRATCH) {
+        files.put(PROGRAM, SCRIPT);
+        files.put("/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN, dropIn(directory));
+      }
+    }
+    return files;
+  }
+
+  /** Returns those of them that the node does not have like this. */
+  public Map<String, String> outdated(NodeView node) throws IOException {
+    Map<String, String> outdated = new LinkedHashMap<>();
+    for (Map.Entry<String, String> file : files().entrySet()) {
+      if (node.stat(file.getKey()) == null
+          || !new String(node.read(file.getKey(), MOST), StandardCharsets.UTF_8)
+              .equals(file.getValue())) {
+        outdated.put(file.getKey(), file.getValue());
+      }
+    }
+    return outdated;
+  }
+
+  /** A unit must still start after /var/lib/groundwork was deleted. */
+  private static String dropIn(DataDirectory directory) {
+    String command =
+        "/bin/sh -c 'test ! -f %1$s || exec /bin/sh %1$s %2$s'\n"
+            .formatted(PROGRAM, directory.unit());
+    return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
+        + "[Service]\nExecStartPre="
+        + command
+        + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "");
+  }
+}

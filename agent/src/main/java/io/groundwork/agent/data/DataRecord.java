@@ -1,0 +1,116 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The record on a host of the data directories that have existed there, each with its file system.
+ * An entry that no longer matches its path is never updated: it stays until it is forgotten on
+ * purpose.
+ */
+public record DataRecord(List<RecordedDirectory> entries) {
+  public static final String PATH = "/var/lib/groundwork/data";
+  public static final DataRecord NONE = new DataRecord(List.of());
+
+  private static final String FORMAT = "format=";
+  private static final String HEADER =
+      """
+      # Written by Groundwork: the directories that hold data on this machine.
+      # component, kind, unit, use, what is expected, inode, file system, UUID, mount point, path
+      format=1
+      """;
+  private static final int MOST = 16 << 20;
+
+  public DataRecord {
+    entries = entries.stream().sorted(Comparator.comparing(RecordedDirectory::path)).toList();
+  }
+
+  /** Reads the record of a node, which need not have one. */
+  public static DataRecord read(NodeView node) throws IOException {
+    return parse(text(node));
+  }
+
+  static String text(NodeView node) throws IOException {
+    return node.stat(PATH) == null
+        ? NONE.text()
+        : new String(node.read(PATH, MOST), StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Parses the result of {@link #text()}.
+   *
+   * @throws IOException if it is damaged, or has a newer format
+   */
+  public static DataRecord parse(String text) throws IOException {
+    List<String> lines = text.lines().filter(line -> !line.startsWith("#")).toList();
+    boolean hasFormat = !lines.isEmpty() && lines.get(0).startsWith(FORMAT);
+    StoredFormat format =
+        StoredFormat.parse(hasFormat ? lines.get(0).substring(FORMAT.length()) : "");
+    if (format.isNewer()) {
+      throw new IOException(PATH + " cannot be read: " + format.refusal());
+    }
+    try {
+      return new DataRecord(lines.stream().skip(1).map(RecordedDirectory::parse).toList());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(PATH + " cannot be read: it is damaged", e);
+    }
+  }
+
+  public String text() {
+    StringBuilder text = new StringBuilder(HEADER);
+    entries.forEach(entry -> text.append(entry.line()).append('\n'));
+    return text.toString();
+  }
+
+  public Optional<RecordedDirectory> entry(String path) {
+    return entries.stream().filter(entry -> entry.path().equals(path)).findFirst();
+  }
+
+  /** Returns the record with a directory as it is now, unless it is missing or differs. */
+  public DataRecord with(String component, DataDirectory directory, DirectoryState now) {
+    if (now.content() == Content.MISSING
+        || entry(directory.path()).flatMap(entry -> entry.difference(now)).isPresent()) {
+      return this;
+    }
+    List<RecordedDirectory> all = new ArrayList<>(without(List.of(directory.path())).entries());
+    all.add(RecordedDirectory.of(component, directory, now));
+    return new DataRecord(all);
+  }
+
+  public DataRecord without(Collection<String> paths) {
+    return new DataRecord(entries.stream().filter(each -> !paths.contains(each.path())).toList());
+  }
+
+  /**
+   * Returns the record after directories have gone out of use. Those of members are forgotten,
+   * because their clusters have moved on. The others are checked again when they come back.
+   */
+  public DataRecord withUnused(Collection<String> paths) {
+    return new DataRecord(
+        entries.stream()
+            .filter(
+                each ->
+                    !paths.contains(each.path()) || !each.directory().kind().isRestoredByRebuild())
+            .map(each -> paths.contains(each.path()) ? each.unused() : each)
+            .toList());
+  }
+
+  /** Fails if a directory is recorded, and its path no longer has the data. */
+  public void requireInPlace(NodeView node, String path) throws IOException {
+    RecordedDirectory entry = entry(path).orElse(null);
+    Optional<String> difference =
+        entry == null ? Optional.empty() : entry.difference(node.directoryState(path));
+    if (difference.isPresent()) {
+      throw new IOException(difference.get() + "; 'groundwork plan' says what to do");
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A data directory as its host remembers it. The script of {@link DataGuard} makes the same
+ * comparison as {@link #difference}.
+ *
+ * @param isInUse false after it has left the inventory with its data; it then stops no unit
+ * @param inode of the directory if {@link Expected#SAME_DIRECTORY} needs it, otherwise 0
+ */
+public record RecordedDirectory(
+    String component,
+    DataDirectory directory,
+    boolean isInUse,
+    FileSystemId fileSystem,
+    Expected expected,
+    long inode) {
+
+  private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
+
+  /** File systems whose inode numbers survive a reboot. */
+  private static final Set<String> LASTING_INODES =
+      Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "overlay");
+
+  /** What must be found on the file system. */
+  public enum Expected {
+    /** Nothing: the inventory accepts that a reboot empties it. */
+    NOTHING,
+    DIRECTORY,
+    /** The directory with any files; or, if it is empty, not one that was created again. */
+    SAME_DIRECTORY,
+    FILES
+  }
+
+  /** Records the state of an existing directory. */
+  static RecordedDirectory of(String component, DataDirectory directory, DirectoryState now) {
+    Expected expected = expected(directory.kind(), now);
+    long inode = expected == Expected.SAME_DIRECTORY ? now.inode() : 0;
+    return new RecordedDirectory(component, directory, true, now.fileSystem(), expected, inode);
+  }
+
+  private static Expected expected(Kind kind, DirectoryState now) {
+    String type = now.fileSystem().type();
+    if (IN_MEMORY.contains(type) && kind != Kind.EXPORT) {
+      return Expected.NOTHING;
+    }
+    if (kind.staysFilled()) {
+      return now.content() == Content.FILLED ? Expected.FILES : Expected.DIRECTORY;
+    }
+    return LASTING_INODES.contains(type) && kind != Kind.SCRATCH
+        ? Expected.SAME_DIRECTORY
+        : Expected.DIRECTORY;
+  }
+
+  public String path() {
+    return directory.path();
+  }
+
+  /** Checks whether it was recorded before its service had stored anything. */
+  public boolean awaitsFiles() {
+    return directory.kind().staysFilled() && expected == Expected.DIRECTORY;
+  }
+
+  RecordedDirectory unused() {
+    return new RecordedDirectory(component, directory, false, fileSystem, expected, inode);
+  }
+
+  /** Says why the path no longer has the recorded data; empty if it has. */
+  public Optional<String> difference(DirectoryState now) {
+    boolean isSame = fileSystem.isSame(now.fileSystem());
+    if (isSame && expected == Expected.NOTHING) {
+      return Optional.empty();
+    }
+    String before = "its data was on " + fileSystem.describe();
+    if (now.content() == Content.MISSING) {
+      return Optional.of(path() + " is gone; " + before);
+    }
+    if (!isSame) {
+      return Optional.of(
+          path() + " lies on another file system, " + now.fileSystem().describe() + "; " + before);
+    }
+    if (now.content() == Content.EMPTY && expected == Expected.FILES) {
+      return Optional.of(path() + " is empty; " + before);
+    }
+    return now.content() == Content.EMPTY
+            && expected == Expected.SAME_DIRECTORY
+            && inode != now.inode()
+        ? Optional.of(path() + " was replaced by an empty directory; " + before)
+        : Optional.empty();
+  }
+
+  String line() {
+    return String.join(
+        "\t",
+        component,
+        word(directory.kind()),
+        directory.unit(),
+        isInUse ? "used" : "unused",
+        word(expected),
+        Long.toString(inode),
+        fileSystem.text(),
+        path());
+  }
+
+  /**
+   * Reads the result of {@link #line()}.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  static RecordedDirectory parse(String line) {
+    String[] fields = line.split("\t", 10);
+    if (fields.length < 10) {
+      throw new IllegalArgumentException("too few fields");
+    }
+    return new RecordedDirectory(
+        fields[0],
+        new DataDirectory(fields[9], Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)), fields[2]),
+        fields[3].equals("used"),
+        FileSystemId.parse(fields[6], fields[7], fields[8]),
+        Expected.valueOf(fields[4].toUpperCase(Locale.ROOT)),
+        Long.parseLong(fields[5]));
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+}

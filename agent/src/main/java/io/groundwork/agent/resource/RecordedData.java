@@ -1,0 +1,128 @@
+package io.groundwork.agent.resource;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataGuard;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.files.ParentDirectories;
+import io.groundwork.agent.resource.files.TreeRemoval;
+import io.groundwork.agent.resource.system.Systemctl;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A change of the node's {@link DataRecord}, with the files of its {@link DataGuard}. It belongs to
+ * no phase: a host without a record has no drift.
+ *
+ * @param declared directories that are recorded as they are now, if they exist and do not differ
+ * @param unused paths that have gone out of use
+ * @param forgotten paths whose entries are deleted
+ */
+public record RecordedData(List<Declared> declared, List<String> unused, List<String> forgotten)
+    implements Resource {
+
+  /** A directory with the component that declares it. */
+  public record Declared(String component, DataDirectory directory) {}
+
+  public RecordedData {
+    declared = List.copyOf(declared);
+    unused = List.copyOf(unused);
+    forgotten = List.copyOf(forgotten);
+  }
+
+  /**
+   * Forgets a directory whose data is about to be deleted or moved on purpose. Data that is
+   * elsewhere, such as on a disk that is not mounted, stays recorded.
+   */
+  static void forget(Node node, String path) throws IOException {
+    RecordedDirectory entry = DataRecord.read(node).entry(path).orElse(null);
+    if (entry != null && entry.difference(node.directoryState(path)).isEmpty()) {
+      new RecordedData(List.of(), List.of(), List.of(path)).apply(node, Drift.NONE);
+    }
+  }
+
+  @Override
+  public String id() {
+    return "record " + DataRecord.PATH;
+  }
+
+  /**
+   * Returns a record after this change.
+   *
+   * @param states of the declared directories, by path
+   */
+  public DataRecord appliedTo(DataRecord present, Map<String, DirectoryState> states) {
+    DataRecord record = present.without(forgotten).withUnused(unused);
+    for (Declared each : declared) {
+      DirectoryState now = Objects.requireNonNull(states.get(each.directory().path()));
+      record = record.with(each.component(), each.directory(), now);
+    }
+    return record;
+  }
+
+  private DataRecord wanted(NodeView node, DataRecord present) throws IOException {
+    Map<String, DirectoryState> states = new HashMap<>();
+    for (Declared each : declared) {
+      states.put(each.directory().path(), node.directoryState(each.directory().path()));
+    }
+    return appliedTo(present, states);
+  }
+
+  @Override
+  public Drift observe(NodeView node) throws IOException {
+    DataRecord present = DataRecord.read(node);
+    DataRecord wanted = wanted(node, present);
+    return new Drift.Collector()
+        .compare("content", present.text(), wanted.text())
+        .compare("outdated", String.join(", ", new DataGuard(wanted).outdated(node).keySet()), "")
+        .drift();
+  }
+
+  /** Deletes drop-ins before the record changes: until then, the record names their units. */
+  @Override
+  public void apply(Node node, Drift drift) throws IOException {
+    DataRecord present = DataRecord.read(node);
+    DataRecord wanted = wanted(node, present);
+    DataGuard guard = new DataGuard(wanted);
+    boolean reloads = false;
+    for (String path : new DataGuard(present).files().keySet()) {
+      if (!guard.files().containsKey(path) && node.stat(path) != null) {
+        delete(node, path);
+        reloads = true;
+      }
+    }
+    if (!wanted.entries().isEmpty()) {
+      write(node, DataRecord.PATH, wanted.text(), 0600);
+    } else if (node.stat(DataRecord.PATH) != null) {
+      node.delete(DataRecord.PATH);
+    }
+    for (Map.Entry<String, String> file : guard.outdated(node).entrySet()) {
+      write(node, file.getKey(), file.getValue(), 0644);
+      reloads = true;
+    }
+    if (reloads) {
+      Systemctl.reload(node);
+    }
+  }
+
+  private static void delete(Node node, String path) throws IOException {
+    node.delete(path);
+    String parent = path.substring(0, path.lastIndexOf('/'));
+    if (path.endsWith(DataGuard.DROP_IN) && node.list(parent).isEmpty()) {
+      TreeRemoval.removeEmpty(node, parent);
+    }
+  }
+
+  private static void write(Node node, String path, String text, int mode) throws IOException {
+    ParentDirectories.make(node, path);
+    node.write(path, text.getBytes(StandardCharsets.UTF_8), 0, 0, mode);
+  }
+}

@@ -1,0 +1,140 @@
+package io.groundwork.agent.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
+import io.groundwork.agent.node.LiveView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the script of the guard on real directories, and compares it with the record's verdict. */
+class DataGuardTest {
+  private static final String NFS = "nfs-server.service";
+  private static final String UNIT = "own.service";
+
+  @TempDir Path root;
+  private Path data;
+  private Path exports;
+
+  @BeforeEach
+  void createData() throws IOException {
+    data = Files.createDirectory(root.resolve("data"));
+    Files.createFile(data.resolve("file"));
+    exports = root.resolve("exports");
+    Path exportfs = Files.createDirectory(root.resolve("bin")).resolve("exportfs");
+    Files.writeString(exportfs, "#!/bin/sh\ncp " + exports + " " + root.resolve("served") + "\n");
+    assertThat(exportfs.toFile().setExecutable(true)).isTrue();
+  }
+
+  /** The temporary directory may be in memory, so what is expected is set here. */
+  private RecordedDirectory entry(Kind kind, String unit, FileSystemId fileSystem)
+      throws IOException {
+    return new RecordedDirectory(
+        "own",
+        new DataDirectory(data.toString(), kind, unit),
+        true,
+        fileSystem,
+        kind.staysFilled()
+            ? RecordedDirectory.Expected.FILES
+            : RecordedDirectory.Expected.SAME_DIRECTORY,
+        new LiveView().directoryState(data.toString()).inode());
+  }
+
+  private FileSystemId fileSystem(String event) throws IOException {
+    return event.equals("unmounted")
+        ? new FileSystemId(data.toString(), "xfs", "6f0c1c0e")
+        : new LiveView().directoryState(data.toString()).fileSystem();
+  }
+
+  private void happen(String event) throws IOException {
+    if (event.equals("moved") || event.equals("replaced")) {
+      Files.move(data, root.resolve("away"));
+    }
+    if (event.equals("replaced")) {
+      Files.createDirectories(data.resolve("lost+found"));
+    }
+    if (event.equals("emptied")) {
+      Files.delete(data.resolve("file"));
+    }
+  }
+
+  private int guard(RecordedDirectory entry, String unit) throws Exception {
+    DataRecord record = new DataRecord(List.of(entry));
+    Path script = root.resolve("guard");
+    Files.writeString(script, new DataGuard(record).files().get(DataGuard.PROGRAM));
+    Path file = Files.writeString(root.resolve("record"), record.text());
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", script.toString(), unit, file.toString(), exports.toString())
+            .redirectError(root.resolve("errors").toFile());
+    builder.environment().merge("PATH", root + "/bin", (old, own) -> own + ":" + old);
+    return builder.start().waitFor();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MEMBER, nothing, , 0",
+    "MEMBER, moved, is gone, 1",
+    "MEMBER, emptied, is empty, 1",
+    "MEMBER, unmounted, lies on another file system, 1",
+    "STORE, moved, is gone, 1",
+    "POD_STORE, emptied, is empty, 1",
+    "POD_STORE, moved, is gone, 0",
+    "VOLUME, moved, is gone, 0",
+    "VOLUME, emptied, , 0",
+    "VOLUME, replaced, was replaced by an empty directory, 1",
+    "VOLUME, unmounted, lies on another file system, 1"
+  })
+  void aUnitStartsOnlyIfNothingCanTakeAnEmptyDirectoryForTheData(
+      Kind kind, String event, String difference, int exit) throws Exception {
+    RecordedDirectory entry = entry(kind, UNIT, fileSystem(event));
+    happen(event);
+
+    assertThat(guard(entry, "other.service")).isZero();
+    assertThat(guard(entry, UNIT)).isEqualTo(exit);
+    String errors = Files.readString(root.resolve("errors"));
+    assertThat(errors)
+        .matches(exit == 0 ? "" : "(?s)data-gone: \\Q" + data + " " + difference + ";\\E.*");
+    assertThat(
+            entry
+                .difference(new LiveView().directoryState(data.toString()))
+                .map(text -> text.substring(data.toString().length() + 1).split("[,;]", -1)[0])
+                .orElse(null))
+        .isEqualTo(difference);
+  }
+
+  @Test
+  void onlyTheExportThatIsGoneIsWithheldUntilItIsBack() throws Exception {
+    String other = data + "2 a(rw)\n";
+    String own = data + " a(rw)\n" + data + " *(ro)\n";
+    Files.writeString(exports, "# head\n" + own + other);
+    RecordedDirectory entry = entry(Kind.EXPORT, NFS, fileSystem("nothing"));
+    happen("moved");
+
+    assertThat(guard(entry, NFS)).isZero();
+    assertThat(guard(entry, NFS)).isZero();
+    assertThat(root.resolve("served"))
+        .hasContent("# head\n" + own.replaceAll("(?m)^/", "# data gone: /") + other);
+
+    Files.move(root.resolve("away"), data);
+    assertThat(guard(entry, NFS)).isZero();
+    assertThat(root.resolve("served")).hasContent("# head\n" + own + other);
+  }
+
+  @Test
+  void anExportThatWaitsForItsMountPointIsLeftToTheServer() throws Exception {
+    String waiting = data + " a(rw,mountpoint=" + data + ")\n";
+    Files.writeString(exports, waiting + data + " b(rw)\n");
+
+    assertThat(guard(entry(Kind.EXPORT, NFS, fileSystem("unmounted")), NFS)).isZero();
+
+    assertThat(exports).hasContent(waiting + "# data gone: " + data + " b(rw)\n");
+  }
+}

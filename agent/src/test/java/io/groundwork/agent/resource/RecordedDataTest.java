@@ -1,0 +1,128 @@
+package io.groundwork.agent.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataGuard;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.agent.resource.drift.Drift;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records an export on a disk of its own, on a real file system with a made-up table of mounts. */
+class RecordedDataTest {
+  private static final String EXPORT = "/srv/disk/share";
+  private static final String DROP_IN =
+      "/etc/systemd/system/nfs-server.service.d/" + DataGuard.DROP_IN;
+  private static final String SYSTEM = "/dev/vda1 / ext4 rw 0 0\n";
+  private static final Directory DIRECTORY = new Directory(EXPORT, "root", "root", "0755", true);
+  private static final RecordedData RECORD =
+      new RecordedData(
+          List.of(
+              new Declared("nfs", new DataDirectory(EXPORT, Kind.EXPORT, "nfs-server.service"))),
+          List.of(),
+          List.of());
+
+  @TempDir Path root;
+  private TempMachine machine;
+
+  @BeforeEach
+  void recordTheExport() throws IOException {
+    machine = new TempMachine(root);
+    mount("one");
+    machine.put(EXPORT + "/file", "kept");
+    apply(RECORD);
+  }
+
+  private void mount(String uuid) throws IOException {
+    machine.put("/dev/" + uuid, "");
+    Path links = Files.createDirectories(machine.at("/dev/disk/by-uuid"));
+    Files.createSymbolicLink(links.resolve("uuid-" + uuid), Path.of("../../" + uuid));
+    machine.put("/proc/self/mounts", SYSTEM + "/dev/" + uuid + " /srv/disk xfs rw 0 0\n");
+  }
+
+  private void unmount() throws IOException {
+    machine.put("/proc/self/mounts", SYSTEM);
+    Files.move(machine.at(EXPORT), machine.at("/srv/hidden"));
+  }
+
+  private void apply(Resource resource) throws IOException {
+    Drift drift = resource.observe(machine.node());
+    if (!drift.isEmpty()) {
+      resource.apply(machine.node(), drift);
+    }
+  }
+
+  private FileSystemId recorded() throws IOException {
+    return DataRecord.read(machine.view()).entry(EXPORT).orElseThrow().fileSystem();
+  }
+
+  @Test
+  void theRecordHasTheFileSystemAndNoUnitIsRestarted() throws IOException {
+    assertThat(recorded()).isEqualTo(new FileSystemId("/srv/disk", "xfs", "uuid-one"));
+    assertThat(machine.at(DROP_IN)).content().contains("ExecStartPre=", "ExecReload=");
+    assertThat(machine.commands).containsExactly("systemctl daemon-reload");
+  }
+
+  @Test
+  void aDirectoryThatIsGoneIsNeitherCreatedNorExportedNorForgotten() throws IOException {
+    unmount();
+    Exports exports = new Exports(List.of(new Exports.Export(EXPORT, "a", List.of("rw"))), false);
+
+    apply(RECORD);
+    apply(new Directory.Reverted(EXPORT, true));
+
+    String why = EXPORT + " is gone; its data was on /srv/disk (xfs, UUID uuid-one)";
+    assertThatThrownBy(() -> apply(DIRECTORY)).hasMessageContaining(why);
+    assertThatThrownBy(() -> apply(exports)).hasMessageContaining(why);
+    assertThat(machine.at(EXPORT)).doesNotExist();
+  }
+
+  @Test
+  void anotherDiskIsRecordedOnlyWhenTheFormerIsForgotten() throws IOException {
+    mount("two");
+
+    apply(RECORD);
+    assertThat(recorded().uuid()).isEqualTo("uuid-one");
+
+    apply(new RecordedData(RECORD.declared(), List.of(), List.of(EXPORT)));
+    assertThat(recorded().uuid()).isEqualTo("uuid-two");
+  }
+
+  @Test
+  void anExportThatLeavesTheInventoryIsRememberedWithoutAGuard() throws IOException {
+    apply(new RecordedData(List.of(), List.of(EXPORT), List.of()));
+    unmount();
+
+    assertThat(machine.at(DROP_IN).getParent()).doesNotExist();
+    assertThatThrownBy(() -> apply(DIRECTORY)).hasMessageContaining("is gone");
+  }
+
+  @Test
+  void dataThatIsDeletedOnPurposeIsForgotten() throws IOException {
+    apply(new Directory.Reverted(EXPORT, true));
+
+    assertThat(List.of(DataRecord.PATH, DataGuard.PROGRAM, DROP_IN))
+        .allSatisfy(path -> assertThat(machine.at(path)).doesNotExist());
+    apply(DIRECTORY);
+    assertThat(machine.at(EXPORT)).isEmptyDirectory();
+  }
+
+  @Test
+  void theFactsNameADeletedDropIn() throws IOException {
+    Files.delete(machine.at(DROP_IN));
+
+    assertThat(DataEvidence.answer(DataEvidence.RECORD, machine.view()).outdated())
+        .containsExactly(DROP_IN);
+  }
+}

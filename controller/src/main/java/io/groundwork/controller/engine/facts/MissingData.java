@@ -1,0 +1,178 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the declared data directories that no longer have their data. A host's {@link DataRecord}
+ * decides; for a missing directory without an entry, its component says whether it was in use.
+ */
+public record MissingData(RunContext context, PlanContext hosts) {
+  public static final String CHECK = "data-gone";
+
+  /**
+   * A directory that is gone, was emptied, or lies on another file system.
+   *
+   * @param recorded null if the host has no entry for it
+   */
+  public record GoneDirectory(
+      String host,
+      Declared declared,
+      @Nullable RecordedDirectory recorded,
+      DirectoryState now,
+      String seen) {
+
+    public String path() {
+      return declared.directory().path();
+    }
+
+    public Kind kind() {
+      return declared.directory().kind();
+    }
+
+    /** Returns the name that options of commands give it. */
+    public String name() {
+      return host + ":" + path();
+    }
+
+    public boolean hasFiles() {
+      return now.content() == Content.FILLED;
+    }
+
+    public Finding finding(Level level) {
+      return new Finding(host, CHECK, level, seen, why(), action(), false);
+    }
+
+    private String why() {
+      if (hasFiles()) {
+        return "the files there may be outdated, or only a part of the data";
+      }
+      return switch (kind()) {
+        case EXPORT -> "clients would take an empty share for their data, and write into it";
+        case VOLUME, POD_STORE -> "a pod would take an empty volume for its data";
+        case MEMBER, STORE, SCRATCH -> "its service would take an empty directory for its data";
+      };
+    }
+
+    private String action() {
+      String mount = "Mount the disk, or put the directory back, and run the command again. ";
+      String lose = "groundwork install --lose " + name();
+      if (hasFiles()) {
+        return mount
+            + "If you have copied the data there: groundwork install --moved "
+            + name()
+            + ". To go on with these files instead of the data: "
+            + lose;
+      }
+      return mount
+          + (kind() == Kind.MEMBER
+              ? "If the data is lost, stop "
+                  + declared.directory().unit()
+                  + " there, and run: groundwork rebuild --host "
+                  + host
+              : "If the data is lost, give it up: " + lose);
+    }
+  }
+
+  /** Returns the hosts that were reached. */
+  public List<Host> reached() {
+    return hosts.inventory().hosts().values().stream()
+        .filter(host -> hosts.facts().containsKey(host.name()))
+        .toList();
+  }
+
+  /** Returns the directories that the components of a host declare. */
+  public List<Declared> declared(Host host) {
+    List<Declared> all = new ArrayList<>();
+    for (Component component : context.runInputs().components().values()) {
+      String name = component.schema().name();
+      if (host.has(name)) {
+        for (DataDirectory each : component.requirements(hosts.inventory(), host).declaredData()) {
+          all.add(new Declared(name, each));
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Returns the directories of all hosts, whatever the run may change. */
+  public List<GoneDirectory> all() {
+    return reached().stream().flatMap(host -> on(host).stream()).toList();
+  }
+
+  public List<GoneDirectory> on(Host host) {
+    HostData data = HostData.of(hosts.facts(host));
+    List<GoneDirectory> gone = new ArrayList<>();
+    for (Declared each : declared(host)) {
+      String path = each.directory().path();
+      RecordedDirectory recorded = data.record().entry(path).orElse(null);
+      data.state(path)
+          .ifPresent(
+              now ->
+                  (recorded == null ? unrecorded(host, each, now) : recorded.difference(now))
+                      .map(seen -> new GoneDirectory(host.name(), each, recorded, now, seen))
+                      .ifPresent(gone::add));
+    }
+    return gone;
+  }
+
+  private Optional<String> unrecorded(Host host, Declared declared, DirectoryState now) {
+    String path = declared.directory().path();
+    Component component =
+        Objects.requireNonNull(context.runInputs().components().get(declared.component()));
+    return now.content() != Content.MISSING
+        ? Optional.empty()
+        : component
+            .useOfDirectory(hosts, host, path, context.sessionPool())
+            .map(use -> path + " is gone, but " + use);
+  }
+
+  /** Returns the findings about all hosts. */
+  public List<Finding> findings() {
+    return findings(all());
+  }
+
+  /**
+   * Returns the findings about these directories, and about records that cannot be read. What
+   * {@code --limit} or {@code --only} leaves out is a warning, so that the rest can be repaired.
+   */
+  public List<Finding> findings(List<GoneDirectory> gone) {
+    List<Finding> findings = new ArrayList<>();
+    for (Host host : reached()) {
+      String problem = HostData.of(hosts.facts(host)).problem();
+      if (problem != null) {
+        findings.add(
+            Finding.error(
+                host.name(),
+                CHECK,
+                problem,
+                "it says which directories must have data",
+                "Use the version that wrote it. If it is damaged, check that all data disks are mounted, and delete it: install writes it again."));
+      }
+    }
+    for (GoneDirectory each : gone) {
+      boolean isInScope =
+          context.scope().changeableHosts().contains(each.host())
+              && context.scope().selectedComponents().contains(each.declared().component());
+      findings.add(each.finding(isInScope ? Level.ERROR : Level.WARNING));
+    }
+    return findings;
+  }
+}

@@ -1,0 +1,148 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.resource.RecordedData;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.inventory.Host;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Computes the changes that keep the hosts' {@link DataRecord}s up to date, by host. A host whose
+ * record is right gets none.
+ */
+final class DataRecords {
+  private final RunContext context;
+
+  /** What the run has still to create or fill, by host. */
+  private final Map<String, Resource> pending = new TreeMap<>();
+
+  DataRecords(RunContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Records the directories of the selected components, before a plan is applied.
+   *
+   * @param overridden directories whose entries are replaced
+   */
+  Map<String, Resource> begin(ClusterPlan plan, List<GoneDirectory> overridden) {
+    MissingData missing = new MissingData(context, plan.planContext());
+    Map<String, Resource> changes = new TreeMap<>();
+    for (Host host : missing.reached()) {
+      HostData data = HostData.of(plan.planContext().facts(host));
+      if (!plan.itemsByHost().containsKey(host.name()) || data.problem() != null) {
+        continue;
+      }
+      List<Declared> declared =
+          missing.declared(host).stream()
+              .filter(each -> isSelected(each.component()))
+              .filter(each -> data.state(each.directory().path()).isPresent())
+              .toList();
+      List<String> paths = declared.stream().map(each -> each.directory().path()).toList();
+      RecordedData change =
+          new RecordedData(
+              declared.stream().filter(each -> isInService(each.directory(), data)).toList(),
+              paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
+              pathsOn(host.name(), overridden));
+      DataRecord after = change.appliedTo(data.record(), states(declared, data));
+      if (!after.equals(data.record()) || data.isGuardOutdated()) {
+        changes.put(host.name(), change);
+      }
+      if (!paths.stream().allMatch(path -> isFinal(after, data, path))) {
+        pending.put(host.name(), new RecordedData(declared, List.of(), List.of()));
+      }
+    }
+    return changes;
+  }
+
+  /** Records what the run has created. */
+  Map<String, Resource> pending() {
+    return pending;
+  }
+
+  /** Deletes the entries of directories whose loss was accepted. */
+  Map<String, Resource> forget(List<GoneDirectory> lost) {
+    Map<String, Resource> changes = new TreeMap<>();
+    for (GoneDirectory each : lost) {
+      changes.put(each.host(), new RecordedData(List.of(), List.of(), pathsOn(each.host(), lost)));
+    }
+    return changes;
+  }
+
+  /**
+   * Takes uninstalled components out of use.
+   *
+   * @param keepsData whether their data stay the cluster's, so that the next install expects them
+   */
+  Map<String, Resource> release(IntendedChange.Removal removal, boolean keepsData) {
+    Map<String, Resource> changes = new TreeMap<>();
+    for (String host : removal.hosts()) {
+      HostData data = HostData.of(removal.planContext().facts().getOrDefault(host, Facts.NONE));
+      List<String> paths =
+          paths(
+              data,
+              each ->
+                  removal.components().contains(each.component())
+                      && (each.isInUse() || !keepsData));
+      if (!paths.isEmpty()) {
+        changes.put(host, new RecordedData(List.of(), paths, keepsData ? List.of() : paths));
+      }
+    }
+    return changes;
+  }
+
+  /**
+   * The files of a service count only once it runs: what a failed first start or another
+   * installation has left there may still be moved away.
+   */
+  private static boolean isInService(DataDirectory directory, HostData data) {
+    Facts facts = data.facts();
+    return facts.pendingTakeover(directory.unit()) == null
+        && (!directory.kind().staysFilled()
+            || data.record().entry(directory.path()).isPresent()
+            || facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit())));
+  }
+
+  private static boolean isFinal(DataRecord record, HostData data, String path) {
+    return record
+        .entry(path)
+        .filter(
+            entry -> !entry.awaitsFiles() && data.state(path).flatMap(entry::difference).isEmpty())
+        .isPresent();
+  }
+
+  private static Map<String, DirectoryState> states(List<Declared> declared, HostData data) {
+    Map<String, DirectoryState> states = new TreeMap<>();
+    for (Declared each : declared) {
+      String path = each.directory().path();
+      data.state(path).ifPresent(state -> states.put(path, state));
+    }
+    return states;
+  }
+
+  private static List<String> paths(HostData data, Predicate<RecordedDirectory> wanted) {
+    return data.record().entries().stream().filter(wanted).map(RecordedDirectory::path).toList();
+  }
+
+  private static List<String> pathsOn(String host, Collection<GoneDirectory> all) {
+    return all.stream().filter(each -> each.host().equals(host)).map(GoneDirectory::path).toList();
+  }
+
+  private boolean isSelected(String component) {
+    return context.scope().selectedComponents().contains(component);
+  }
+}

@@ -1,0 +1,164 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.BlockDevices.BlockDevice;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The check {@link ReviewCheck#DATA}: no run goes on with a data directory that has lost its data,
+ * unless the user has named it. Where the cluster of a member says what the loss would cost, its
+ * finding replaces the general one, and no option overrides it.
+ */
+final class DataReview {
+  private final RunContext context;
+  private final DataDecisions decisions;
+  private final List<GoneDirectory> accepted = new ArrayList<>();
+
+  DataReview(RunContext context, DataDecisions decisions) {
+    this.context = context;
+    this.decisions = decisions;
+  }
+
+  /**
+   * Returns the findings about a plan.
+   *
+   * @param members the findings of the clusters about their members
+   * @param losses receives the sentences for the question
+   */
+  List<Finding> check(ClusterPlan plan, List<Finding> members, Collection<String> losses) {
+    MissingData missing = new MissingData(context, plan.planContext());
+    requireDeclared("--lose", decisions.lost(), missing);
+    requireDeclared("--moved", decisions.moved(), missing);
+    accepted.clear();
+    List<Finding> findings = new ArrayList<>(members);
+    List<GoneDirectory> refused = new ArrayList<>();
+    for (GoneDirectory gone : missing.all()) {
+      if (isExplained(gone, members)) {
+        continue;
+      }
+      if (decisions.lost().contains(gone.name())) {
+        findings.add(accept(gone, "its data is given up", "--lose"));
+        losses.add("The data of " + gone.name() + " is given up.");
+      } else if (decisions.moved().contains(gone.name()) && gone.hasFiles()) {
+        findings.add(accept(gone, "the files there count as its data from now on", "--moved"));
+      } else if (!isMountedBy(plan, gone)) {
+        refused.add(gone);
+      }
+    }
+    findings.addAll(missing.findings(refused));
+    return findings;
+  }
+
+  /** Returns warnings for a run that another error has stopped before its plan. */
+  List<Finding> hints(PlanContext hosts) {
+    return new MissingData(context, hosts)
+        .all().stream().map(gone -> gone.finding(Level.WARNING)).toList();
+  }
+
+  /** Returns the directories whose entries the user has overridden. */
+  List<GoneDirectory> accepted() {
+    return List.copyOf(accepted);
+  }
+
+  private Finding accept(GoneDirectory gone, String result, String option) {
+    accepted.add(gone);
+    String action = "No action needed: " + option + " names it.";
+    return Finding.warning(gone.host(), MissingData.CHECK, gone.seen(), result, action);
+  }
+
+  private static boolean isExplained(GoneDirectory gone, List<Finding> members) {
+    return gone.kind() == Kind.MEMBER
+        && members.stream()
+            .filter(RunContext::isError)
+            .anyMatch(
+                each ->
+                    each.host() == null
+                        ? each.seen().contains(gone.host())
+                        : each.host().equals(gone.host()));
+  }
+
+  /**
+   * Checks whether the plan mounts the recorded disk. The node then compares the directory again.
+   */
+  private static boolean isMountedBy(ClusterPlan plan, GoneDirectory gone) {
+    Facts facts = Objects.requireNonNull(plan.planContext().facts().get(gone.host()));
+    for (ClusterPlan.Item item : plan.items(gone.host())) {
+      if (item.hasDrift()
+          && mounted(item.resource(), facts).filter(disk -> holds(disk, gone)).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean holds(MountedDisk disk, GoneDirectory gone) {
+    RecordedDirectory recorded = gone.recorded();
+    if (recorded == null) {
+      return PathFileSystem.isWithin(gone.path(), disk.path());
+    }
+    FileSystemId before = recorded.fileSystem();
+    return !before.isSame(gone.now().fileSystem())
+        && before.isSame(new FileSystemId(disk.path(), before.type(), disk.uuid()));
+  }
+
+  private record MountedDisk(String path, String uuid) {}
+
+  /** Returns the existing file system that a resource mounts; none for a blank disk. */
+  private static Optional<MountedDisk> mounted(Resource resource, Facts facts) {
+    if (resource instanceof DataDisk disk) {
+      return Optional.ofNullable(facts.files().get(disk.device()))
+          .filter(device -> BlockDevice.parse(device.content()).uuid().equals(disk.uuid()))
+          .map(device -> new MountedDisk(disk.path(), disk.uuid()));
+    }
+    return resource instanceof ExistingDisk disk
+        ? facts.diskContents().stream()
+            .filter(disk::isNamed)
+            .findFirst()
+            .map(content -> new MountedDisk(disk.path(), content.uuid()))
+        : Optional.empty();
+  }
+
+  /** A directory that has its data is no error, so that a command can be repeated. */
+  private void requireDeclared(String option, Set<String> names, MissingData missing) {
+    if (names.isEmpty()) {
+      return;
+    }
+    List<String> declared = new ArrayList<>();
+    for (Host host : missing.reached()) {
+      if (context.scope().changeableHosts().contains(host.name())) {
+        missing.declared(host).stream()
+            .filter(each -> context.scope().selectedComponents().contains(each.component()))
+            .forEach(each -> declared.add(host.name() + ":" + each.directory().path()));
+      }
+    }
+    for (String name : names) {
+      if (!declared.contains(name)) {
+        throw new InvalidInputException(
+            option + " " + name,
+            "this is no data directory that the run may change",
+            "Nothing was changed. Write HOST:PATH as 'groundwork plan' shows it, and do not exclude it with --limit or --only.");
+      }
+    }
+  }
+}

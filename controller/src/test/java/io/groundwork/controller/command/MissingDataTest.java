@@ -1,0 +1,281 @@
+package io.groundwork.controller.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.RecordedData;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.controller.command.status.StatusOperation;
+import io.groundwork.controller.component.MemberRecovery.DataLoss;
+import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.report.Event.ClusterStatus;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.history.RunLogs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
+
+/** Runs commands on a cluster whose host c has recorded a directory on the disk /data. */
+@Timeout(30)
+class MissingDataTest {
+  private static final String PATH = ReviewScenario.DATA;
+  private static final String NAME = "c:" + PATH;
+  private static final FileSystemId DISK = new FileSystemId("/data", "xfs", "one");
+  private static final FileSystemId SYSTEM = new FileSystemId("/", "ext4", "root");
+  private static final FileSystemId COPY = new FileSystemId("/data", "xfs", "two");
+
+  private final ReviewScenario scenario = new ReviewScenario();
+
+  @BeforeEach
+  void recordAnExport() {
+    record(Kind.EXPORT);
+    now(DISK, Content.FILLED);
+  }
+
+  private Declared declared() {
+    return new Declared(
+        "keeper", new DataDirectory(PATH, scenario.keeper.dataKind, "keeper.service"));
+  }
+
+  private void record(Kind kind) {
+    scenario.keeper.dataKind = kind;
+    DirectoryState then = new DirectoryState(DISK, Content.FILLED, 7);
+    setRecord(DataRecord.NONE.with("keeper", declared().directory(), then).text());
+  }
+
+  private void setRecord(String text) {
+    scenario.node("c").facts.file(DataEvidence.RECORD, text);
+  }
+
+  private void now(FileSystemId fileSystem, Content content) {
+    String state = new DirectoryState(fileSystem, content, 7).text();
+    scenario.node("c").facts.file(DataEvidence.directory(PATH), state);
+  }
+
+  private void install(String... options) {
+    run(CommandLine.populateCommand(new InstallCommand(scenario.questions::add), options));
+  }
+
+  private void run(Operation operation) {
+    try {
+      scenario.run.run(operation);
+    } catch (InvalidInputException e) {
+      scenario.run.events.add(e.failure());
+    }
+  }
+
+  private List<RecordedData> recordChanges() {
+    return scenario.applied.stream()
+        .filter(RecordedData.class::isInstance)
+        .map(RecordedData.class::cast)
+        .toList();
+  }
+
+  private void assertRefused(String... words) {
+    assertThat(scenario.errors()).singleElement().asString().contains(words);
+    assertThat(scenario.changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"INSTALL", "START", "RESTART", "REBOOT", "REBUILD"})
+  void aDirectoryThatIsGoneStopsTheCommand(ChangingCommand command) {
+    now(SYSTEM, Content.MISSING);
+    scenario.run(command);
+    assertRefused(PATH + " is gone; its data was on /data (xfs, UUID one)", "--lose");
+  }
+
+  @Test
+  void planNamesIt() {
+    now(SYSTEM, Content.EMPTY);
+    run(new PlanCommand());
+    assertRefused(PATH + " lies on another file system, / (ext4, UUID root)");
+  }
+
+  @Test
+  void verifyNamesIt() {
+    now(SYSTEM, Content.EMPTY);
+    run(new VerifyCommand());
+    assertRefused(PATH + " lies on another file system");
+  }
+
+  @Test
+  void statusNamesIt(@TempDir Path directory) {
+    now(SYSTEM, Content.EMPTY);
+    run(new StatusOperation(false, new RunLogs(directory)));
+    assertThat(scenario.run.events(ClusterStatus.class).get(0).lines())
+        .anyMatch(line -> line.level() == Level.ERROR && line.text().contains(PATH + " lies on"));
+  }
+
+  @Test
+  void itIsFoundWithoutAnyDrift() {
+    scenario.machines.get("c").run(ReviewScenario.KEEPER);
+    scenario.run.nodes.values().forEach(node -> node.drift.clear());
+    now(SYSTEM, Content.EMPTY);
+    install();
+    assertRefused("data-gone");
+  }
+
+  @Test
+  void whatTheRunLeavesOutIsAWarningAndStaysRecorded() {
+    now(SYSTEM, Content.MISSING);
+    scenario.run.limit = List.of("a");
+    install();
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(scenario.run.events(Finding.class))
+        .anyMatch(each -> each.check().equals("data-gone") && each.level() == Level.WARNING);
+    assertThat(recordChanges()).isEmpty();
+  }
+
+  @Test
+  void anExistingClusterGetsItsRecord() {
+    setRecord(DataRecord.NONE.text());
+    install();
+    assertThat(recordChanges())
+        .containsExactly(new RecordedData(List.of(declared()), List.of(), List.of()));
+  }
+
+  @Test
+  void aRecordThatIsRightCostsNoRequest() {
+    install();
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(recordChanges()).isEmpty();
+  }
+
+  @Test
+  void theFilesOfAMemberAreRecordedOnlyOnceItRuns() {
+    scenario.keeper.dataKind = Kind.MEMBER;
+    setRecord(DataRecord.NONE.text());
+    install();
+    assertThat(recordChanges()).hasSize(1);
+    assertThat(scenario.applied).last().isInstanceOf(RecordedData.class);
+  }
+
+  @Test
+  void loseGivesTheDataUpAfterAQuestion() {
+    now(SYSTEM, Content.MISSING);
+    install("--lose", NAME);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(scenario.questions).singleElement().asString().contains(NAME + " is given up");
+    assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+    assertThat(recordChanges().get(1).declared()).containsExactly(declared());
+  }
+
+  @Test
+  void loseDoesNotOverrideWhatTheClusterSaysOfAMember() {
+    record(Kind.MEMBER);
+    now(DISK, Content.EMPTY);
+    scenario.withoutData.add(RollingRestartPolicy.missingData("c", "orders is lost", "", ""));
+    install("--lose", NAME);
+    assertRefused("orders is lost");
+  }
+
+  @Test
+  void movedAcceptsACopy() {
+    now(COPY, Content.FILLED);
+    install("--moved", NAME);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(recordChanges())
+        .containsExactly(new RecordedData(List.of(declared()), List.of(), List.of(PATH)));
+  }
+
+  @Test
+  void movedDoesNotAcceptAnEmptyDirectory() {
+    now(COPY, Content.EMPTY);
+    install("--moved", NAME);
+    assertRefused("--lose " + NAME);
+  }
+
+  @Test
+  void anUnknownNameIsBadInput() {
+    install("--lose", PATH);
+    assertRefused("no data directory", "HOST:PATH");
+  }
+
+  @Test
+  void aDamagedRecordIsNotTakenForNone() {
+    setRecord("");
+    install();
+    assertRefused(DataRecord.PATH + " cannot be read");
+  }
+
+  private void mountInTheRun(String uuidOnDevice) {
+    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one");
+    scenario.run.phase(scenario.keeper, "Disks", disk);
+    scenario.node("c").differs(disk, "mounted");
+    scenario.node("c").facts.disk("/dev/vdb", uuidOnDevice, "");
+    now(SYSTEM, Content.MISSING);
+    install();
+  }
+
+  @Test
+  void theRunMayMountTheRecordedDisk() {
+    mountInTheRun("one");
+    assertThat(scenario.errors()).isEmpty();
+  }
+
+  @Test
+  void aBlankDiskIsNotTheRecordedOneAlthoughItWouldGetItsUuid() {
+    mountInTheRun("");
+    assertRefused("data-gone");
+  }
+
+  @Test
+  void aResetKeepsTheEntryUnlessItDeletesTheData() {
+    scenario.run(ChangingCommand.RESET);
+    scenario.deletesData = true;
+    scenario.run(ChangingCommand.RESET);
+    assertThat(recordChanges())
+        .containsExactly(
+            new RecordedData(List.of(), List.of(PATH), List.of()),
+            new RecordedData(List.of(), List.of(PATH), List.of(PATH)));
+  }
+
+  @Test
+  void aRebuildNamesAnEmptyExportOfAReinstalledMachine() {
+    setRecord(DataRecord.NONE.text());
+    now(SYSTEM, Content.EMPTY);
+    scenario.run(ChangingCommand.REBUILD);
+    assertRefused(PATH + " is empty", "--lose " + PATH);
+  }
+
+  @Test
+  void aRebuildGoesOnWhenTheLossIsNamed() {
+    now(SYSTEM, Content.MISSING);
+    scenario.lost = Set.of(PATH);
+    scenario.run(ChangingCommand.REBUILD);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+    assertThat(scenario.applied).last().isInstanceOf(RecordedData.class);
+  }
+
+  @Test
+  void aRebuildKeepsTheEntryOfAMemberUntilItsLossesAreAccepted() {
+    record(Kind.MEMBER);
+    now(DISK, Content.EMPTY);
+    scenario.keeper.recovery.dataLosses.add(new DataLoss("c", "orders", "", "", Set.of("orders")));
+    scenario.run(ChangingCommand.REBUILD);
+    assertThat(recordChanges()).isEmpty();
+
+    scenario.lost = Set.of("orders");
+    scenario.run(ChangingCommand.REBUILD);
+    assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+  }
+}
