@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubernetes;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -158,12 +159,16 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
     return ask(query) instanceof Answer.Text text ? text.text() : "";
   }
 
+  static boolean hasApiServer(Facts facts) {
+    return facts.listeners().stream().anyMatch(each -> each.process().equals("kube-apiserver"));
+  }
+
   private Answer ask(NodeQuery.ReadOnly query) {
     return WorkloadPhases.controlPlane(planContext)
         .filter(
             host ->
-                planContext.facts(host).listeners().stream()
-                    .anyMatch(each -> each.process().equals("kube-apiserver")))
+                nodeQueries instanceof WorkloadEdits.AfterStart
+                    || hasApiServer(planContext.facts(host)))
         .map(host -> nodeQueries.ask(host.name(), query))
         .orElseGet(() -> new Answer.Failure("no API server runs", false));
   }

@@ -39,9 +39,16 @@ public final class WorkloadPhases {
       List<Gate> gates) {
     ManifestFile completion =
         new ManifestFile(component + "-complete.yaml", service.completionManifest());
-    return List.of(
-        apply(planContext, component, controlPlane, manifests, gates),
+    List<Phase> phases = new ArrayList<>(review(planContext, component, controlPlane));
+    phases.add(apply(planContext, component, controlPlane, manifests, gates));
+    phases.add(
         phase(component, "Complete", controlPlane, objects(planContext, completion), List.of()));
+    return phases;
+  }
+
+  /** Returns the phase that checks the edits of a workload, if no API server could be asked. */
+  public static List<Phase> review(PlanContext planContext, String component, Host controlPlane) {
+    return new WorkloadEdits(planContext, component).gate(controlPlane).stream().toList();
   }
 
   /** Returns the phase that applies these manifests. */

@@ -139,6 +139,7 @@ public final class PulsarComponent implements KubernetesWorkload {
         .ifPresent(
             host -> {
               List<ManifestFile> manifests = manifests(planContext.inventory());
+              phases.addAll(WorkloadPhases.review(planContext, NAME, host));
               phases.add(
                   WorkloadPhases.apply(
                       planContext, NAME, host, manifests.subList(0, 1), List.of()));

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.Exports;
+import io.groundwork.controller.component.DeferredCheck;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -48,6 +53,29 @@ class VolumeEditTest {
 
     manifests = "";
     assertThat(refused("kubernetes-kafka")).as("it is not Groundwork's").isEmpty();
+  }
+
+  private List<Gate> deferredChecks() {
+    return cluster.gates("kubernetes-kafka").stream()
+        .filter(DeferredCheck.class::isInstance)
+        .toList();
+  }
+
+  @Test
+  void withoutAnApiServerAGateChecksTheEditAfterItsStart() {
+    cluster.facts("cp1").directory(KubernetesCluster.manifests(), manifests);
+    assertThat(deferredChecks()).isEmpty();
+    cluster.facts("cp1").withoutListeners();
+    assertThat(deferredChecks().get(0).check(nodeQueries)).isInstanceOf(Verdict.Pass.class);
+
+    cluster.set("/components/kubernetes-kafka/namespace", "other");
+    Gate gate = deferredChecks().get(0);
+
+    assertThat(refused("kubernetes-kafka")).isEmpty();
+    assertThat(cluster.phases("kubernetes-kafka")).map(Phase::title).startsWith("Review", "Apply");
+    assertThat(gate.check(nodeQueries)).asString().contains("Never", "runs in the namespace kafka");
+    assertThat(gate.check((host, query) -> new Answer.Failure("refused", false)))
+        .isEqualTo(new Verdict.NotYet("refused"));
   }
 
   @Test
