@@ -190,7 +190,7 @@ public record Facts(
    *
    * @param type file, directory, link or other
    * @param content text of a regular file with at most 4096 bytes, or only the requested lines of
-   *     one with at most 64 KiB; for a block device the text form of {@link
+   *     one with at most 1 MiB; for a block device the text form of {@link
    *     io.groundwork.agent.node.BlockDevice}; for a link the real path of its target, if that
    *     exists; otherwise empty
    * @param entries names in a directory (at most 100), otherwise empty

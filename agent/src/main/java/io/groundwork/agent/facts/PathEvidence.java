@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PathEvidence {
   private static final int MOST_CONTENT = 4096;
   private static final int MOST_NAMES = 100;
-  private static final int MOST_READ = 1 << 16;
+  private static final int MOST_READ = 1 << 20;
   private static final String LINES = "#";
   private static final String EVERY = "/*/";
   private static final String ALL = "/*";

@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.security;
 
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.UserSettings.Login;
-import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param renewals of the users who log in with a certificate, by name
  * @param roots the cluster's authority, and the one that it replaces
  */
-record AcceptedUsers(Map<String, Integer> renewals, List<CertificateAuthority> roots) {
+record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAuthority> roots) {
+
+  /** Requests the lines that name the users whom a broker accepts. */
+  static final String EVIDENCE = "/etc/kafka/accepted.pem#User ";
+
+  private static final Pattern LINE =
+      Pattern.compile("User (.+), renewal ([0-9]{1,9}), valid until .*");
 
   /** Years before and after this one whose certificates are valid until the hosts' expire. */
   private static final int YEARS = 2;
@@ -34,14 +42,30 @@ record AcceptedUsers(Map<String, Integer> renewals, List<CertificateAuthority> r
 
   private static final int BYTES_AROUND_NAME = 15;
 
-  static AcceptedUsers of(Inventory inventory, Authorities authorities) {
-    Map<String, Integer> renewals = new TreeMap<>();
-    inventory.with(EncryptedServices.BROKER).stream()
-        .limit(1)
-        .flatMap(host -> SecuritySettings.of(host).users().entrySet().stream())
+  static AcceptedUsers of(PlanContext planContext, Authorities authorities) {
+    Credentials credentials = Credentials.of(planContext);
+    Map<String, AccountRenewal> renewals = new TreeMap<>();
+    Credentials.users(planContext.inventory()).entrySet().stream()
         .filter(user -> user.getValue().login() == Login.CERTIFICATE)
-        .forEach(user -> renewals.put(user.getKey(), user.getValue().renewal()));
+        .forEach(
+            user ->
+                renewals.put(user.getKey(), credentials.numbers(user.getKey(), user.getValue())));
     return new AcceptedUsers(renewals, authorities.all());
+  }
+
+  /** Returns the renewals in a broker's list, without those of users that were deleted before. */
+  static CredentialRecord listedIn(String lines) {
+    Map<String, AccountRenewal> renewals = new TreeMap<>();
+    lines
+        .lines()
+        .map(LINE::matcher)
+        .filter(Matcher::matches)
+        .forEach(
+            line ->
+                renewals.put(
+                    CredentialRecord.key(Login.CERTIFICATE, line.group(1)),
+                    new AccountRenewal(0, Integer.parseInt(line.group(2)))));
+    return CredentialRecord.ofAccounts(renewals);
   }
 
   /** Returns why a broker must trust the cluster's authority after all; null if it need not. */
@@ -72,7 +96,7 @@ record AcceptedUsers(Map<String, Integer> renewals, List<CertificateAuthority> r
     List<String> certificates = new ArrayList<>();
     for (CertificateAuthority root : roots) {
       for (Instant year : root.yearsAround(now, YEARS)) {
-        for (Map.Entry<String, Integer> user : renewals.entrySet()) {
+        for (Map.Entry<String, AccountRenewal> user : renewals.entrySet()) {
           certificates.add(issued(root, Subject.user(user.getKey(), user.getValue()), year));
         }
       }
@@ -91,7 +115,7 @@ record AcceptedUsers(Map<String, Integer> renewals, List<CertificateAuthority> r
   private static String issued(CertificateAuthority root, Subject user, Instant year)
       throws IOException {
     HostCertificate issued = root.issue(user, year);
-    return "User %s, renewal %d, valid until %s\n%s"
-        .formatted(user.name(), user.renewal(), issued.end(), issued.certificate());
+    return "User %s, renewal %s, valid until %s\n%s"
+        .formatted(user.name(), user.renewal().text(), issued.end(), issued.certificate());
   }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -76,6 +77,49 @@ record AuthorityFolder(Path path) {
    */
   UserPasswords passwords() {
     return read(() -> new UserPasswords(Files.readString(path.resolve(PASSWORDS))));
+  }
+
+  private Path renewalsFile(String cluster) {
+    return path.resolve(cluster + ".renewals");
+  }
+
+  /**
+   * Reads the users' numbers that the last install has noted, for commands that ask no host.
+   *
+   * @throws InvalidInputException if they are damaged
+   */
+  CredentialRecord renewals(String cluster) {
+    Path file = renewalsFile(cluster);
+    return Files.exists(file)
+        ? read(() -> CredentialRecord.parse(file.toString(), Files.readString(file)))
+        : CredentialRecord.NONE;
+  }
+
+  /**
+   * Notes them. The file exists only while the inventory alone would give a user a retired login.
+   *
+   * @throws InvalidInputException if the folder cannot be written
+   */
+  void noteRenewals(String cluster, CredentialRecord numbers) {
+    Path file = renewalsFile(cluster);
+    String text = numbers.accounts().isEmpty() ? "" : numbers.file().content();
+    try {
+      String present =
+          Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+      if (text.isEmpty() && !present.isEmpty()) {
+        Files.delete(file);
+      } else if (!text.equals(present)) {
+        Path fresh = path.resolve(cluster + ".renewals.new");
+        Files.deleteIfExists(fresh);
+        write(fresh, text);
+        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          "certificate authority",
+          file + " cannot be changed, and 'groundwork client' needs it: " + e,
+          "Make the folder writable, then run the command again.");
+    }
   }
 
   private CertificateAuthority authority(String name) throws IOException {

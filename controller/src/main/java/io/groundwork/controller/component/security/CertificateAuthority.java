@@ -208,11 +208,15 @@ final class CertificateAuthority {
    * @param name of the host or user
    * @param unit the group that it belongs to; empty for none
    * @param addresses names and IP addresses under which others connect to it
-   * @param renewal another number gives another key
+   * @param renewal other numbers give another key
    */
-  record Subject(String name, String unit, List<String> addresses, int renewal) {
+  record Subject(String name, String unit, List<String> addresses, AccountRenewal renewal) {
 
-    static Subject user(String name, int renewal) {
+    Subject(String name, String unit, List<String> addresses, int renewal) {
+      this(name, unit, addresses, new AccountRenewal(0, renewal));
+    }
+
+    static Subject user(String name, AccountRenewal renewal) {
       return new Subject(name, "", List.of(), renewal);
     }
   }
@@ -226,7 +230,7 @@ final class CertificateAuthority {
     Instant start = Instant.ofEpochSecond(period * PERIOD.toSeconds()).minus(TOLERANCE);
     Instant end = start.plus(HOST_LIFETIME);
     String purpose =
-        String.join(" ", subject.unit(), subject.name(), "" + period, "" + subject.renewal());
+        String.join(" ", subject.unit(), subject.name(), "" + period, subject.renewal().text());
     ECPrivateKeyParameters own = EcKeys.derive(key, purpose);
     X509v3CertificateBuilder builder =
         new X509v3CertificateBuilder(

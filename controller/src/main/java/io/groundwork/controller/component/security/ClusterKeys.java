@@ -72,7 +72,7 @@ public final class ClusterKeys {
         started.stream()
             .map(each -> each.keys().stage())
             .max(KeyStage.ORDER)
-            .orElseGet(() -> new KeyStage(generationAfter(retired.generation()), null));
+            .orElseGet(this::firstStage);
   }
 
   public static ClusterKeys of(PlanContext planContext) {
@@ -81,6 +81,17 @@ public final class ClusterKeys {
 
   KeyStage stage() {
     return stage;
+  }
+
+  /** Encryption that is switched on again must not return to a generation that was retired. */
+  private KeyStage firstStage() {
+    int before = Math.max(retired.generation(), CredentialRecord.of(planContext).generation() - 1);
+    return new KeyStage(generationAfter(before), null);
+  }
+
+  /** Returns the security.renewal of the oldest keys that members accept; 1 in a new cluster. */
+  int startedRenewal() {
+    return started.isEmpty() ? 1 : Math.max(1, stage.oldest().renewal());
   }
 
   private KeyGeneration generationAfter(int number) {

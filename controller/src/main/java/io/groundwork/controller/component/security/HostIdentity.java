@@ -153,29 +153,6 @@ public record HostIdentity(String service) {
         host.name(), HOSTS, List.copyOf(addresses), SecuritySettings.of(host).renewal());
   }
 
-  /** Returns the password of a user: the given one, or one that only the operator can compute. */
-  public static String password(Inventory inventory, String user, UserSettings settings) {
-    if (settings.password() != null) {
-      return settings.password().reveal();
-    }
-    try {
-      return AuthorityFolder.of(inventory).passwords().password(user, settings.renewal());
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot compute the password of " + user, e);
-    }
-  }
-
-  /** Returns the key and the certificate of a user as PEM. */
-  public static String userCertificate(Inventory inventory, String user, UserSettings settings) {
-    try {
-      HostCertificate certificate =
-          authorities(inventory).issue(Subject.user(user, settings.renewal()), Instant.now());
-      return certificate.key() + certificate.certificate();
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot issue the certificate of " + user, e);
-    }
-  }
-
   /** Returns the certificate with which a client recognizes the brokers, as PEM. */
   public static String authorityCertificate(Inventory inventory) {
     try {

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.report.Event;
 import io.groundwork.inventory.Host;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class HostKeyRetirement {
    */
   public static HostKeyRetirement ofRemoved(
       RunControl others, PlanContext all, PlanContext rest, Host host) {
+    warnOfPasswords(others, all, host);
     if (!ClusterKeys.of(all).areHeldBy(host)) {
       return new HostKeyRetirement(others, rest, null);
     }
@@ -43,10 +45,27 @@ public final class HostKeyRetirement {
 
   /** Plans the retirement for a host that is installed again, and announces the restarts. */
   public static HostKeyRetirement ofRebuilt(RunControl context, PlanContext all, Host host) {
+    warnOfPasswords(context, all, host);
     ClusterKeys keys = ClusterKeys.of(all);
     return keys.members().contains(host.name())
         ? new HostKeyRetirement(context, all, keys.retirementRecord(Set.of())).announce(host)
         : new HostKeyRetirement(context, all, null);
+  }
+
+  /** All workers share their passwords, so only a renewal of all locks one of them out. */
+  private static void warnOfPasswords(RunControl run, PlanContext all, Host host) {
+    if (SecuritySettings.wanted(all.inventory()).isEncrypted()
+        && ServiceAccounts.components(all.inventory()).stream().anyMatch(host::has)) {
+      run.report(
+          Event.Finding.warning(
+              null,
+              ClusterKeys.CHECK,
+              "the passwords and the REST key that " + host.name() + " had as a worker stay valid",
+              "the other workers use the same accounts",
+              "If its disk may be in other hands, set components.security.renewal to "
+                  + (Credentials.of(all).renewal() + 1L)
+                  + " afterwards, and run install."));
+    }
   }
 
   private HostKeyRetirement announce(Host host) {

@@ -89,7 +89,7 @@ record KafkaTrust(PlanContext planContext, Authorities authorities, KeyStage sta
   }
 
   private AcceptedUsers users() {
-    return AcceptedUsers.of(planContext.inventory(), authorities);
+    return AcceptedUsers.of(planContext, authorities);
   }
 
   /** Returns why a broker cannot refuse retired keys; null if it can. */

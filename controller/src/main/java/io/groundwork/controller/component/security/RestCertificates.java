@@ -19,9 +19,8 @@ import java.util.stream.Stream;
  */
 public record RestCertificates(String key, String secret, String trusted) {
 
-  /** Issues them for a host. Another {@link #renewal} locks all earlier ones out. */
-  public static RestCertificates of(Inventory inventory, Host host, String service) {
-    int renewal = renewal(inventory);
+  /** Issues them for a host. Another {@link Credentials#renewal} locks all earlier ones out. */
+  public static RestCertificates of(Inventory inventory, Host host, String service, int renewal) {
     try {
       Authorities authorities =
           AuthorityFolder.of(inventory).authorities().derive(service + " " + renewal);
@@ -35,14 +34,6 @@ public record RestCertificates(String key, String secret, String trusted) {
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the REST certificate of " + host.name(), e);
     }
-  }
-
-  /** Returns the highest security.renewal of all hosts. */
-  public static int renewal(Inventory inventory) {
-    return inventory.with(SecuritySettings.NAME).stream()
-        .mapToInt(host -> SecuritySettings.of(host).renewal())
-        .max()
-        .orElse(1);
   }
 
   /** Does not show the key. */

@@ -2,12 +2,15 @@ package io.groundwork.controller.component.security;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveStages;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the settings and the authority; the services use them.
  */
 @AutoService(Component.class)
-public final class SecurityComponent implements Component {
+public final class SecurityComponent implements Component, RecordKeeper {
   private static final String NAME = SecuritySettings.NAME;
   private static final String BROKER = EncryptedServices.BROKER;
   private static final String CONTROLLER = "kafka-controller";
@@ -105,7 +108,11 @@ public final class SecurityComponent implements Component {
     HostRequirements requirements =
         new HostRequirements()
             .ports(required)
+            .evidence(List.of(CredentialRecord.EVIDENCE))
             .fixes(List.of(CertificateExpiry.RENEWED, ClusterKeys.CHECK));
+    if (host.has(BROKER)) {
+      requirements.evidence(List.of(AcceptedUsers.EVIDENCE));
+    }
     for (String service : EncryptedServices.of(host)) {
       HostIdentity identity = new HostIdentity(service);
       requirements
@@ -132,6 +139,9 @@ public final class SecurityComponent implements Component {
     authority.remindOfFormer(hosts.get(0));
     checkExpiry(planContext, findings);
     authority.warnIfTrustedAsAWhole();
+    if (SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      new CredentialChecks(planContext, findings).checkInventory();
+    }
     for (Host host : hosts) {
       for (EncryptedPort port : ports(host)) {
         PortCheck.checkSandboxed(
@@ -166,6 +176,35 @@ public final class SecurityComponent implements Component {
               service ->
                   CertificateExpiry.check(planContext, host, new HostIdentity(service), findings));
     }
+  }
+
+  @Override
+  public String recordPath() {
+    return CredentialRecord.PATH;
+  }
+
+  @Override
+  public void checkPlan(
+      PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries, Findings findings) {
+    if (SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      new CredentialChecks(planContext, findings)
+          .checkPlan(new CredentialChange(planContext, plan, nodeQueries));
+    }
+  }
+
+  /** Also notes in the authority's folder what {@code client} must know of the record. */
+  @Override
+  public Map<String, Resource> records(
+      PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries) {
+    Inventory inventory = planContext.inventory();
+    if (planContext.hostsWith(NAME).isEmpty()) {
+      return Map.of();
+    }
+    CredentialChange change = new CredentialChange(planContext, plan, nodeQueries);
+    if (change.setsPasswords()) {
+      AuthorityFolder.of(inventory).noteRenewals(inventory.cluster(), change.beyondInventory());
+    }
+    return change.records(change.next());
   }
 
   @Override

@@ -28,7 +28,8 @@ public record SecuritySettings(
         @Nullable String certificates,
     @Setting(
             doc =
-                "Raise this number to give every host a new key, and lock the old keys out. Members restart twice.",
+                "Raise this number to renew the keys of all hosts, and the passwords of workers, connectors"
+                    + " and mirrors. The old ones are locked out for good. Members restart twice.",
             value = "1",
             min = 1)
         int renewal,

@@ -6,11 +6,13 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A component whose services log in to Kafka. Their accounts are created with those of the users,
- * and {@link HostIdentity#password} computes their passwords.
+ * and {@link Credentials#password} computes their passwords.
  */
 public interface ServiceAccounts {
 
@@ -26,6 +28,14 @@ public interface ServiceAccounts {
       }
     }
     return all;
+  }
+
+  /** Returns the names of all such components. */
+  static Set<String> components(Inventory inventory) {
+    return Components.of(inventory).stream()
+        .filter(ServiceAccounts.class::isInstance)
+        .map(each -> each.schema().name())
+        .collect(Collectors.toSet());
   }
 
   /** Returns the hosts of all such components, which a broker's firewall must let in. */

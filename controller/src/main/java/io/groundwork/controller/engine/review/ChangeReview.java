@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
@@ -181,11 +182,11 @@ public final class ChangeReview {
       records.apply(List.of(dataRecords.release(change.removal(), false)));
     }
     if (command.appliesInventory()) {
-      records.write(
-          change.plan(),
-          List.of(
-              history.records(change.plan()),
-              dataRecords.begin(change.plan(), dataReview.accepted())));
+      List<Map<String, Resource>> further =
+          new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
+      further.add(history.records(change.plan()));
+      further.add(dataRecords.begin(change.plan(), dataReview.accepted()));
+      records.write(change.plan(), further);
     }
   }
 
@@ -260,7 +261,11 @@ public final class ChangeReview {
       case TAKEOVERS -> PendingTakeovers.check(own, plan);
       case DATA -> dataReview.check(plan, change.membersWithoutData(context.sessionPool()), losses);
       case FILES -> ChangedFiles.findings(change.inventoryPlan());
-      case CHANGES -> components.changes(plan, losses);
+      case CHANGES ->
+          Stream.<Event>concat(
+                  new ComponentRecords(own).check(command, plan).stream(),
+                  components.changes(plan, losses).stream())
+              .toList();
       case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
       case START -> components.start(change.inventoryPlan());
       case CONDITIONS ->

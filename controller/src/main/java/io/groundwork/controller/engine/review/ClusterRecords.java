@@ -263,6 +263,7 @@ final class ClusterRecords {
               || removal.components().containsAll(context.runInputs().components().keySet()))) {
         changes.put(host, new File.Reverted(ClusterRecord.PATH, old.file().content()));
         all.addAll(deletions(removal.planContext(), host, List.of(InventoryHistory.PATH)));
+        all.addAll(deletions(removal.planContext(), host, new ComponentRecords(context).paths()));
       } else if (!marks.equals(old.marks())) {
         changes.put(host, new ClusterRecord(old.name(), old.address(), marks).file());
       }

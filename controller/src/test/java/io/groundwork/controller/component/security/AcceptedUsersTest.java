@@ -78,9 +78,12 @@ class AcceptedUsersTest {
     Duration year = Duration.ofDays(365);
     CertificateAuthority root =
         CertificateAuthority.create("prod", now.minus(year.multipliedBy(5)));
-    List<String> accepted = new AcceptedUsers(Map.of("app", 1), List.of(root)).certificates(now);
+    List<String> accepted =
+        new AcceptedUsers(Map.of("app", new AccountRenewal(0, 1)), List.of(root)).certificates(now);
     for (int years = -3; years <= 2; years++) {
-      HostCertificate then = root.issue(Subject.user("app", 1), now.plus(year.multipliedBy(years)));
+      HostCertificate then =
+          root.issue(
+              Subject.user("app", new AccountRenewal(0, 1)), now.plus(year.multipliedBy(years)));
       assertThat(String.join("", accepted).contains(then.certificate()))
           .as("%d years", years)
           .isEqualTo(years > -3);

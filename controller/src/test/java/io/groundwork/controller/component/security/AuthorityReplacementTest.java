@@ -70,7 +70,7 @@ class AuthorityReplacementTest {
     Unit unit = cluster.resource(Unit.class, BROKER, NODE);
     String certificate = cluster.file(HOST, BROKER, NODE).content();
     String former = authorities();
-    String password = AuthorityFolder.of(cluster.inventory()).passwords().password("orders", 1);
+    String password = AuthorityFolder.of(cluster.inventory()).passwords().password("orders", "1");
     rename("authority", "former");
 
     assertThat(cluster.preflight(SECURITY))
@@ -81,7 +81,7 @@ class AuthorityReplacementTest {
     assertThat(authorities()).contains(former).contains("; ");
     assertThat(cluster.file(HOST, BROKER, NODE).content()).isNotEqualTo(certificate);
     assertThat(cluster.resource(Unit.class, BROKER, NODE)).isEqualTo(unit);
-    assertThat(AuthorityFolder.of(cluster.inventory()).passwords().password("orders", 1))
+    assertThat(AuthorityFolder.of(cluster.inventory()).passwords().password("orders", "1"))
         .isEqualTo(password);
   }
 

@@ -42,7 +42,8 @@ class ReleasedAuthorityTest {
             .users()
             .get("orders");
 
-    assertThat(HostIdentity.password(cluster.inventory(), "orders", settings)).isEqualTo(password);
+    assertThat(Credentials.of(cluster.planContext()).password("orders", settings))
+        .isEqualTo(password);
   }
 
   @Test

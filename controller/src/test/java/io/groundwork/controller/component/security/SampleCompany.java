@@ -19,7 +19,8 @@ public final class SampleCompany {
     Instant now = Instant.now();
     CertificateAuthority authority = CertificateAuthority.create("corporate", now);
     Files.writeString(folder.resolve("authority.crt"), authority.certificate());
-    List<Subject> subjects = new ArrayList<>(List.of(Subject.user("billing", 1)));
+    List<Subject> subjects =
+        new ArrayList<>(List.of(Subject.user("billing", new AccountRenewal(0, 1))));
     for (Host host : inventory.hosts().values()) {
       List<String> names = List.of(host.address(), host.name() + ".example.com");
       subjects.add(new Subject(host.name(), "", names, 1));

@@ -81,7 +81,7 @@ public final class AccountStages implements LiveStages {
     if (brokers == null) {
       return Optional.empty();
     }
-    KafkaAccounts accounts = new ClusterAccounts(planContext.inventory(), brokers).resource();
+    KafkaAccounts accounts = new ClusterAccounts(planContext, brokers).resource();
     return Optional.of(
         new Reading(
             brokers, accounts.review(query -> run.nodeQueries().ask(brokers.queryHost(), query))));

@@ -4,6 +4,7 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -66,7 +67,7 @@ public final class ClientFiles {
     switch (login) {
       case PASSWORD -> all.usePassword(inventory, user, settings);
       case CERTIFICATE -> {
-        String unused = all.add(KEY, HostIdentity.userCertificate(inventory, user, settings));
+        String unused = all.add(KEY, Credentials.ofUsers(inventory).certificate(user, settings));
         all.useCertificate();
       }
       case OAUTH -> outside.addToken(given);
@@ -121,7 +122,7 @@ public final class ClientFiles {
   }
 
   private void usePassword(Inventory inventory, String user, UserSettings settings) {
-    String password = HostIdentity.password(inventory, user, settings);
+    String password = Credentials.ofUsers(inventory).password(user, settings);
     Map<String, String> login = new LinkedHashMap<>();
     login.put("username", user);
     login.put("password", password);

@@ -7,10 +7,11 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
-import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.security.SecuritySettings.Others;
 import io.groundwork.controller.component.security.ServiceAccounts;
@@ -36,11 +37,13 @@ public final class ClusterAccounts {
   private static final int DIGEST_LENGTH = 16;
 
   private final Inventory inventory;
+  private final Credentials credentials;
   private final Brokers brokers;
   private final SecuritySettings settings;
 
-  public ClusterAccounts(Inventory inventory, Brokers brokers) {
-    this.inventory = inventory;
+  public ClusterAccounts(PlanContext planContext, Brokers brokers) {
+    this.inventory = planContext.inventory();
+    this.credentials = Credentials.of(planContext);
     this.brokers = brokers;
     this.settings = host().settings(SecuritySettings.NAME, SecuritySettings.class);
   }
@@ -68,7 +71,7 @@ public final class ClusterAccounts {
         .forEach(
             (name, user) -> {
               if (user.login() == Login.PASSWORD) {
-                passwords.put(name, HostIdentity.password(inventory, name, user));
+                passwords.put(name, credentials.password(name, user));
               } else {
                 subjects.put(user.principal(name), subjectDigest(name, user));
               }

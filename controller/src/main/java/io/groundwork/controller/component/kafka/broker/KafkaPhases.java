@@ -97,7 +97,7 @@ public final class KafkaPhases {
     }
     if (brokers.all().get(0).listeners().wanted().isPreferred()) {
       raise.add(certificates());
-      raise.add(new ClusterAccounts(planContext.inventory(), brokers).phase());
+      raise.add(new ClusterAccounts(planContext, brokers).phase());
     }
     ClusterQuotas.phase(brokers, new ProduceAndConsume(brokers)).ifPresent(raise::add);
     return raise;

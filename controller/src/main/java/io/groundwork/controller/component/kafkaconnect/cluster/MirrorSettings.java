@@ -37,7 +37,12 @@ public record MirrorSettings(
             doc =
                 "How old a message may get before it is copied. Beyond this, status and verify fail.",
             value = "1m")
-        LagLimit maxLag) {
+        LagLimit maxLag,
+    @Setting(
+            doc = "Raise this number to give its accounts in this cluster other passwords.",
+            value = "1",
+            min = 1)
+        int renewal) {
 
   /** The source of a mirror. */
   public record From(

@@ -8,7 +8,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.RestCertificates;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
@@ -60,7 +60,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
   /** The time limit of a question. A worker gives up on its own health check after 10 s. */
   public static final int MILLIS = 12_000;
 
-  private static final String RENEWAL = "groundwork.renewal";
+  private static final String RENEWAL = Credentials.STARTED_RENEWAL;
 
   private static final Pattern LISTENER =
       Pattern.compile("(?<scheme>https?)://\\[?(?<host>[^\\[\\]]+)]?:(?<port>[0-9]{1,5})");
@@ -82,7 +82,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
         host,
         WorkerRelease.of(inventory, host),
         Login.of(inventory),
-        RestCertificates.renewal(inventory),
+        Credentials.of(planContext).renewal(),
         planContext.facts(host));
   }
 

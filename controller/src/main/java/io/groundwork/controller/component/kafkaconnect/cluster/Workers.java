@@ -9,6 +9,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,9 @@ import java.util.stream.Collectors;
  *
  * @param reachable those whose hosts can be reached in this run, at least one
  */
-public record Workers(List<Worker> all, List<Worker> reachable, Brokers brokers) {
+public record Workers(
+    List<Worker> all, List<Worker> reachable, Brokers brokers, Credentials credentials) {
+
   /** Their group in Kafka. Like their topics, it does not follow the name of the cluster. */
   public static final String GROUP = "groundwork-connect";
 
@@ -49,7 +52,8 @@ public record Workers(List<Worker> all, List<Worker> reachable, Brokers brokers)
     return new Workers(
         all,
         all.stream().filter(each -> !planContext.isUnreachable(each.host())).toList(),
-        brokers);
+        brokers,
+        Credentials.of(planContext));
   }
 
   public Worker on(String host) {

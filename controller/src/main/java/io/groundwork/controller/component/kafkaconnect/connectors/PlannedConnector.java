@@ -7,7 +7,6 @@ import io.groundwork.agent.secret.PluginSecrets;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
-import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Masker;
 import io.groundwork.inventory.Secret;
@@ -51,7 +50,7 @@ final class PlannedConnector {
     clear.put(ConnectorState.NAME, wanted.name());
     Inventory inventory = planContext.inventory();
     if (workers.login() == Worker.Login.SCRAM) {
-      String login = login(inventory, wanted);
+      String login = login(workers, wanted);
       Stream.concat(
               LOGINS.stream(),
               wanted.loginPrefixes().stream().map(prefix -> prefix + "sasl.jaas.config"))
@@ -72,10 +71,10 @@ final class PlannedConnector {
     }
   }
 
-  private static String login(Inventory inventory, WantedConnector wanted) {
+  private static String login(Workers workers, WantedConnector wanted) {
     String account = WantedConnector.account(wanted.name());
     return "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-        .formatted(account, HostIdentity.password(inventory, account, wanted.rights()));
+        .formatted(account, workers.credentials().password(account, wanted.rights()));
   }
 
   /** Returns the secrets in a value: those that were filled in, and those that look like one. */

@@ -7,7 +7,6 @@ import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
-import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.security.UserSettings.Right;
 import io.groundwork.inventory.Inventory;
@@ -46,14 +45,14 @@ public final class MirrorConnectors {
               mirror,
               selection.messagesConnector(),
               messages(common, workers),
-              messagesAccount(selection)));
+              messagesAccount(mirror)));
       if (hasGroups(selection)) {
         all.add(
             connector(
                 mirror,
                 selection.groupsConnector(),
                 groups(common, selection),
-                groupsAccount(selection)));
+                groupsAccount(mirror)));
       }
     }
     return all;
@@ -64,11 +63,9 @@ public final class MirrorConnectors {
     Map<String, UserSettings> accounts = new TreeMap<>();
     for (ListedMirror mirror : ListedMirror.all(inventory)) {
       MirrorSelection selection = mirror.selection();
-      accounts.put(
-          WantedConnector.account(selection.messagesConnector()), messagesAccount(selection));
+      accounts.put(WantedConnector.account(selection.messagesConnector()), messagesAccount(mirror));
       if (hasGroups(selection)) {
-        accounts.put(
-            WantedConnector.account(selection.groupsConnector()), groupsAccount(selection));
+        accounts.put(WantedConnector.account(selection.groupsConnector()), groupsAccount(mirror));
       }
     }
     return accounts;
@@ -170,9 +167,7 @@ public final class MirrorConnectors {
           "sasl.jaas.config",
           "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
               .formatted(
-                  account,
-                  HostIdentity.password(
-                      mirror.inventory(), account, messagesAccount(mirror.selection()))));
+                  account, workers.credentials().password(account, messagesAccount(mirror))));
     }
     return new ClusterLogin(workers.bootstrapServers(), properties);
   }
@@ -180,7 +175,8 @@ public final class MirrorConnectors {
   /**
    * The probe uses this account, too: it reads the copies and the checkpoints, and sets the groups.
    */
-  private static UserSettings messagesAccount(MirrorSelection selection) {
+  private static UserSettings messagesAccount(ListedMirror mirror) {
+    MirrorSelection selection = mirror.selection();
     Map<String, List<Right>> topics = new TreeMap<>();
     selection
         .copies()
@@ -198,15 +194,18 @@ public final class MirrorConnectors {
     topics.put(selection.pairsTopic(), List.of(Right.READ, Right.WRITE, Right.CREATE));
     topics.put(MirrorRecord.TOPIC, List.of(Right.READ, Right.WRITE, Right.CREATE));
     topics.put(selection.checkpointsTopic(), List.of(Right.READ));
-    return UserSettings.ofService(1, topics, selection.groups().all(), List.of());
+    return UserSettings.ofService(
+        mirror.settings().renewal(), topics, selection.groups().all(), List.of());
   }
 
   /** Kafka requires the right to read a topic of whoever commits offsets in it. */
-  private static UserSettings groupsAccount(MirrorSelection selection) {
+  private static UserSettings groupsAccount(ListedMirror mirror) {
+    MirrorSelection selection = mirror.selection();
     Map<String, List<Right>> topics = new TreeMap<>();
     selection.copies().all().forEach(topic -> topics.put(topic, List.of(Right.READ)));
     topics.put(selection.pairsTopic(), List.of(Right.READ));
     topics.put(selection.checkpointsTopic(), List.of(Right.READ, Right.WRITE, Right.CREATE));
-    return UserSettings.ofService(1, topics, selection.groups().all(), List.of());
+    return UserSettings.ofService(
+        mirror.settings().renewal(), topics, selection.groups().all(), List.of());
   }
 }

@@ -8,12 +8,12 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.RestCertificates;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.security.UserSettings.Right;
-import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +55,11 @@ public final class WorkerIdentity {
             ? List.of("connect-cluster-" + Workers.GROUP)
             : List.of();
     return UserSettings.ofService(
-        RestCertificates.renewal(inventory), topics, List.of(Workers.GROUP), transactions);
+        Credentials.listedRenewal(inventory), topics, List.of(Workers.GROUP), transactions);
   }
 
-  static String password(Inventory inventory) {
-    return HostIdentity.password(inventory, USER, account(inventory));
+  static String password(Inventory inventory, Workers workers) {
+    return workers.credentials().password(USER, account(inventory));
   }
 
   /** Returns how every client in a worker's process connects to Kafka, without an account. */
@@ -98,8 +98,9 @@ public final class WorkerIdentity {
     return properties("").keySet();
   }
 
-  static List<Resource> files(Inventory inventory, Host host) {
-    RestCertificates rest = RestCertificates.of(inventory, host, Worker.NAME);
+  static List<Resource> files(Inventory inventory, Worker worker) {
+    RestCertificates rest =
+        RestCertificates.of(inventory, worker.host(), Worker.NAME, worker.renewal());
     String brokers =
         HostIdentity.authorityCertificate(inventory)
             + GivenCertificates.of(inventory).map(GivenCertificates::authority).orElse("");

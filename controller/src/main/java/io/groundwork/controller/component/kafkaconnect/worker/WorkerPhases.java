@@ -87,7 +87,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
       files.add(new File(agent.configPath(), rules, "root", "root", "0644", false));
     }
     if (worker.host().has(SecuritySettings.NAME)) {
-      files.addAll(WorkerIdentity.files(planContext.inventory(), worker.host()));
+      files.addAll(WorkerIdentity.files(planContext.inventory(), worker));
     }
     ArchiveFile archive = planContext.archive(release.archive().location());
     return new TarballService(

@@ -113,7 +113,7 @@ public record WorkerProperties(List<String> lines) {
 
     List<String> secrets = new ArrayList<>();
     if (worker.login() == Worker.Login.SCRAM) {
-      String password = WorkerIdentity.password(inventory);
+      String password = WorkerIdentity.password(inventory, workers);
       lines.putAll(WorkerIdentity.properties(password));
       secrets.add(password);
     }

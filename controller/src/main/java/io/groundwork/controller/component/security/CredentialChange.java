@@ -1,0 +1,267 @@
+package io.groundwork.controller.component.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a plan does to the cluster's passwords and keys. Only what the plan contains counts: a run
+ * that leaves the brokers out retires nothing.
+ */
+final class CredentialChange {
+
+  /** The kinds of secrets in the record. */
+  static final String AUTHORITY = "authority ";
+
+  static final String SIGNER = "signer ";
+  static final String PASSWORDS_KEY = "passwords-key ";
+  static final String GIVEN = "given ";
+
+  private static final String USER = KafkaQuery.Accounts.USER;
+  private static final int FINGERPRINT_LENGTH = 24;
+  private static final int QUERY_MILLIS = 30_000;
+
+  private final PlanContext planContext;
+  private final Inventory inventory;
+  private final List<Planned> plan;
+  private final NodeQueries nodeQueries;
+  private final Credentials credentials;
+  private final Map<String, UserSettings> listed;
+  private final Optional<Planned> accounts;
+
+  CredentialChange(PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries) {
+    this.planContext = planContext;
+    this.inventory = planContext.inventory();
+    this.plan = plan;
+    this.nodeQueries = nodeQueries;
+    this.credentials = Credentials.of(planContext);
+    this.listed = ServiceAccounts.with(Credentials.users(inventory), inventory);
+    this.accounts =
+        plan.stream().filter(each -> each.resource() instanceof KafkaAccounts).findFirst();
+  }
+
+  /** Returns all accounts of the inventory, by name. */
+  Map<String, UserSettings> listed() {
+    return listed;
+  }
+
+  boolean setsPasswords() {
+    return accounts.isPresent();
+  }
+
+  /** Returns the hosts on which the plan has a component. */
+  Set<String> hostsWith(String component) {
+    return plan.stream()
+        .filter(each -> each.component().equals(component))
+        .map(Planned::host)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the accounts whose password the plan sets, or may set because Kafka is stopped. */
+  Set<String> set() {
+    return accountsThat(each -> !each.wanted().isEmpty());
+  }
+
+  /** Returns the accounts that Kafka has with another password. */
+  Set<String> replaced() {
+    return accountsThat(
+        each -> !each.wanted().isEmpty() && !each.seen().isEmpty() && !each.couldNotBeRead());
+  }
+
+  private Set<String> accountsThat(Predicate<Difference> kind) {
+    return accounts.stream()
+        .flatMap(each -> each.drift().differences().stream())
+        .filter(each -> each.what().startsWith(USER) && kind.test(each))
+        .map(each -> each.what().substring(USER.length()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Asks Kafka for its accounts, and lets it try these passwords. */
+  Answer ask(Map<String, String> passwords) {
+    Planned planned = accounts.orElseThrow();
+    KafkaAccounts resource = (KafkaAccounts) planned.resource();
+    return nodeQueries.ask(
+        planned.host(),
+        new KafkaQuery.Accounts(resource.brokers(), resource.logins(), passwords, QUERY_MILLIS));
+  }
+
+  /**
+   * Returns the fingerprints of what the authority's folder has, as far as the plan installs it.
+   */
+  Set<String> keys() {
+    Set<String> keys = new TreeSet<>();
+    Stream<String> services =
+        Stream.concat(
+            ClusterKeys.of(planContext).services().stream(),
+            ServiceAccounts.components(inventory).stream());
+    if (!SecuritySettings.wanted(inventory).isEncrypted()
+        || services.allMatch(each -> hostsWith(each).isEmpty())) {
+      return keys;
+    }
+    AuthorityFolder folder = AuthorityFolder.of(inventory);
+    try {
+      Authorities authorities = folder.authorities();
+      keys.add(SIGNER + fingerprint(authorities.current().certificate()));
+      for (CertificateAuthority each : authorities.all()) {
+        keys.add(AUTHORITY + fingerprint(each.certificate()));
+      }
+      if (listed.values().stream().anyMatch(each -> each.login() == Login.PASSWORD)) {
+        keys.add(PASSWORDS_KEY + folder.passwords().fingerprint("", ""));
+      }
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot encode the keys of " + folder.path(), e);
+    }
+    return keys;
+  }
+
+  private static String fingerprint(String certificate) {
+    return HexDigest.sha256(certificate.getBytes(UTF_8)).substring(0, FINGERPRINT_LENGTH);
+  }
+
+  /** Returns the fingerprints of the passwords that the inventory gives, by user. */
+  Map<String, String> givenPasswords() {
+    Map<String, String> given = new TreeMap<>();
+    listed.forEach(
+        (name, account) -> {
+          if (setsPasswords() && account.login() == Login.PASSWORD && account.password() != null) {
+            try {
+              UserPasswords key = AuthorityFolder.of(inventory).passwords();
+              given.put(name, GIVEN + key.fingerprint(name, account.password().reveal()));
+            } catch (IOException e) {
+              throw new IllegalStateException("cannot read the key of the passwords", e);
+            }
+          }
+        });
+    return given;
+  }
+
+  /** Returns the record once the plan counts as applied. */
+  CredentialRecord next() {
+    CredentialRecord installed = credentials.installed();
+    Map<String, AccountRenewal> numbers = new TreeMap<>();
+    Set<String> used = new TreeSet<>(keys());
+    if (!setsPasswords()) {
+      used.removeIf(each -> each.startsWith(PASSWORDS_KEY));
+    }
+    Set<String> kinds = new TreeSet<>();
+    used.forEach(each -> kinds.add(kind(each)));
+    if (setsPasswords()) {
+      numbers.putAll(numbers(Login.PASSWORD));
+      used.addAll(givenPasswords().values());
+      kinds.add(GIVEN);
+    }
+    if (kinds.contains(SIGNER) && !hostsWith(EncryptedServices.BROKER).isEmpty()) {
+      numbers.putAll(numbers(Login.CERTIFICATE));
+    }
+    Set<String> retired = new TreeSet<>(installed.used());
+    retired.removeIf(each -> used.contains(each) || !kinds.contains(kind(each)));
+    return installed.and(
+        new CredentialRecord(
+            ClusterKeys.of(planContext).stage().used().number(),
+            setsPasswords() ? credentials.renewal() : 0,
+            0,
+            numbers,
+            used,
+            retired));
+  }
+
+  private static String kind(String secret) {
+    return secret.substring(0, secret.indexOf(' ') + 1);
+  }
+
+  /** Returns the numbers of the accounts with this login, also of those that the plan deletes. */
+  private Map<String, AccountRenewal> numbers(Login login) {
+    CredentialRecord installed = credentials.installed();
+    String prefix = CredentialRecord.key(login, "");
+    Set<String> gone = new TreeSet<>();
+    installed
+        .accounts()
+        .forEach(
+            (key, each) -> {
+              if (key.startsWith(prefix) && each.exists()) {
+                gone.add(key.substring(prefix.length()));
+              }
+            });
+    Map<String, AccountRenewal> numbers = new TreeMap<>();
+    listed.forEach(
+        (name, account) -> {
+          if (account.login() == login && Credentials.isComputed(account)) {
+            numbers.put(prefix + name, credentials.numbers(name, account));
+            gone.remove(name);
+          }
+        });
+    if (login == Login.PASSWORD) {
+      // Kafka keeps the account of a connector that is not listed, but still exists.
+      if (!gone.isEmpty() && ask(Map.of()) instanceof Answer.Tree kafka) {
+        gone.removeIf(name -> kafka.data().containsKey(USER + name) && !hasGivenPassword(name));
+      }
+      // Also accounts that only version 1.2.0 has installed. A repeated run counts none twice.
+      Stream.concat(
+              accountsThat(each -> each.wanted().isEmpty()).stream(),
+              replaced().stream().filter(this::hasGivenPassword))
+          .filter(
+              name ->
+                  installed.account(prefix + name).exists()
+                      || !installed.accounts().containsKey(prefix + name))
+          .forEach(gone::add);
+    }
+    gone.forEach(name -> numbers.put(prefix + name, installed.account(prefix + name).deleted()));
+    return numbers;
+  }
+
+  private boolean hasGivenPassword(String name) {
+    UserSettings account = listed.get(name);
+    return account != null && account.password() != null;
+  }
+
+  /** Returns the record for the hosts of the plan that have another one. */
+  Map<String, Resource> records(CredentialRecord next) {
+    Set<String> planned = plan.stream().map(Planned::host).collect(Collectors.toSet());
+    var file = next.file();
+    Map<String, Resource> records = new TreeMap<>();
+    for (Host host : planContext.hostsWith(SecuritySettings.NAME)) {
+      var own = planContext.facts(host).files().get(CredentialRecord.EVIDENCE);
+      if (planned.contains(host.name())
+          && (own == null || !own.content().strip().equals(file.content().strip()))) {
+        records.put(host.name(), file);
+      }
+    }
+    return records;
+  }
+
+  /** Returns the users' numbers that do not follow from the inventory alone. */
+  CredentialRecord beyondInventory() {
+    Map<String, AccountRenewal> numbers = new TreeMap<>();
+    Credentials.users(inventory)
+        .forEach(
+            (name, user) -> {
+              AccountRenewal own = credentials.numbers(name, user);
+              if (Credentials.isComputed(user)
+                  && !own.equals(new AccountRenewal(0, user.renewal()))) {
+                numbers.put(CredentialRecord.key(user.login(), name), own);
+              }
+            });
+    return CredentialRecord.ofAccounts(numbers);
+  }
+}

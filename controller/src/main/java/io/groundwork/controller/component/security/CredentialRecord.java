@@ -1,0 +1,183 @@
+package io.groundwork.controller.component.security;
+
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.report.InvalidInputException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The record, on every host, of the passwords and keys that the cluster has and had. All its values
+ * only move forward, so the records of several hosts can be merged, and one host is enough.
+ *
+ * @param generation the highest number of a generation of hosts' keys
+ * @param renewal the highest security.renewal that services got; 0 if unknown
+ * @param base up to this security.renewal, connectors keep the passwords of version 1.2.0, which do
+ *     not depend on it; 0 if unknown
+ * @param accounts by {@link #key}
+ * @param used the secrets in use that are not computed, each as its kind and a fingerprint
+ * @param retired those that were in use
+ */
+record CredentialRecord(
+    int generation,
+    int renewal,
+    int base,
+    Map<String, AccountRenewal> accounts,
+    Set<String> used,
+    Set<String> retired) {
+
+  static final String PATH = "/var/lib/groundwork/credentials";
+
+  /** Requests all lines, which may be too long for plain evidence. */
+  static final String EVIDENCE = PATH + "#";
+
+  static final CredentialRecord NONE = ofAccounts(Map.of());
+
+  private static final Function<PlanContext, CredentialRecord> READ = CredentialRecord::read;
+  private static final String FORMAT = "format=1";
+
+  /** Shows that the file was read to its end. */
+  private static final String END = "end";
+
+  private static final String NUMBER = "([0-9]{1,10})";
+  private static final Pattern NUMBERS =
+      Pattern.compile("generation=" + NUMBER + " renewal=" + NUMBER + " base=" + NUMBER);
+  private static final Pattern ACCOUNT =
+      Pattern.compile("account=" + NUMBER + " " + NUMBER + " (.+)");
+  private static final String USED = "used=";
+  private static final String RETIRED = "retired=";
+
+  static CredentialRecord ofAccounts(Map<String, AccountRenewal> accounts) {
+    return new CredentialRecord(0, 0, 0, accounts, Set.of(), Set.of());
+  }
+
+  static String key(UserSettings.Login login, String name) {
+    return login.word() + " " + name;
+  }
+
+  /**
+   * Returns what the hosts have recorded, taken together.
+   *
+   * @throws InvalidInputException if a record cannot be read
+   */
+  static CredentialRecord of(PlanContext planContext) {
+    return planContext.once(READ);
+  }
+
+  private static CredentialRecord read(PlanContext planContext) {
+    Set<String> seen = new HashSet<>();
+    List<CredentialRecord> all = new ArrayList<>();
+    planContext
+        .facts()
+        .forEach(
+            (host, facts) -> {
+              FileFact file = facts.files().get(EVIDENCE);
+              if (file != null && seen.add(file.content())) {
+                all.add(parse(host + ": " + PATH, file.content()));
+              }
+            });
+    return all.stream().reduce(NONE, CredentialRecord::and);
+  }
+
+  /**
+   * Reads the text of a record.
+   *
+   * @param place for the message
+   * @throws InvalidInputException if it is damaged, or has a later format
+   */
+  static CredentialRecord parse(String place, String text) {
+    List<String> lines = text.lines().filter(line -> !line.startsWith("#")).toList();
+    Matcher numbers = NUMBERS.matcher(lines.size() < 3 ? "" : lines.get(1));
+    if (!numbers.matches()
+        || !lines.get(0).equals(FORMAT)
+        || !lines.get(lines.size() - 1).equals(END)) {
+      throw unreadable(place);
+    }
+    Map<String, AccountRenewal> accounts = new TreeMap<>();
+    Set<String> used = new TreeSet<>();
+    Set<String> retired = new TreeSet<>();
+    for (String line : lines.subList(2, lines.size() - 1)) {
+      Matcher account = ACCOUNT.matcher(line);
+      if (account.matches()) {
+        accounts.put(
+            account.group(3),
+            new AccountRenewal(number(account, 1, place), number(account, 2, place)));
+      } else if (line.startsWith(USED)) {
+        used.add(line.substring(USED.length()));
+      } else if (line.startsWith(RETIRED)) {
+        retired.add(line.substring(RETIRED.length()));
+      } else {
+        throw unreadable(place);
+      }
+    }
+    return new CredentialRecord(
+        number(numbers, 1, place),
+        number(numbers, 2, place),
+        number(numbers, 3, place),
+        accounts,
+        used,
+        retired);
+  }
+
+  private static int number(Matcher line, int group, String place) {
+    long number = Long.parseLong(line.group(group));
+    if (number > Integer.MAX_VALUE) {
+      throw unreadable(place);
+    }
+    return (int) number;
+  }
+
+  private static InvalidInputException unreadable(String place) {
+    return new InvalidInputException(
+        place,
+        "it is damaged, or a later version of Groundwork wrote it",
+        "Use the version that last changed the cluster. If the file is damaged and another host has it, delete it: install writes it again.");
+  }
+
+  AccountRenewal account(String key) {
+    return accounts.getOrDefault(key, AccountRenewal.NONE);
+  }
+
+  /** Returns what this record and another one know together. */
+  CredentialRecord and(CredentialRecord other) {
+    Map<String, AccountRenewal> allAccounts = new TreeMap<>(accounts);
+    other.accounts.forEach((key, each) -> allAccounts.merge(key, each, AccountRenewal::orLater));
+    Set<String> allRetired = new TreeSet<>(retired);
+    allRetired.addAll(other.retired);
+    Set<String> allUsed = new TreeSet<>(used);
+    allUsed.addAll(other.used);
+    allUsed.removeAll(allRetired);
+    return new CredentialRecord(
+        Math.max(generation, other.generation),
+        Math.max(renewal, other.renewal),
+        base == 0 || other.base == 0 ? base + other.base : Math.min(base, other.base),
+        allAccounts,
+        allUsed,
+        allRetired);
+  }
+
+  /** Returns the file with this record. */
+  File file() {
+    List<String> lines = new ArrayList<>();
+    lines.add("# Written by Groundwork: which passwords and keys are retired. It holds no secret.");
+    lines.add(FORMAT);
+    lines.add("generation=" + generation + " renewal=" + renewal + " base=" + base);
+    new TreeMap<>(accounts)
+        .forEach(
+            (key, each) ->
+                lines.add("account=" + each.deletions() + " " + each.renewal() + " " + key));
+    new TreeSet<>(used).forEach(each -> lines.add(USED + each));
+    new TreeSet<>(retired).forEach(each -> lines.add(RETIRED + each));
+    lines.add(END);
+    return new File(PATH, String.join("\n", lines) + "\n", "root", "root", "0600", false);
+  }
+}

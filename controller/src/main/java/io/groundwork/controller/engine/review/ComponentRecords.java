@@ -1,0 +1,59 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.RecordKeeper;
+import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Asks every {@link RecordKeeper} about a plan, whatever the run selects. */
+record ComponentRecords(RunContext context) {
+
+  private Stream<RecordKeeper> keepers() {
+    return context.runInputs().components().values().stream()
+        .filter(RecordKeeper.class::isInstance)
+        .map(RecordKeeper.class::cast);
+  }
+
+  List<String> paths() {
+    return keepers().map(RecordKeeper::recordPath).toList();
+  }
+
+  /** Finds what the records forbid. */
+  List<Finding> check(ChangingCommand command, ClusterPlan plan) {
+    if (!command.appliesInventory()) {
+      return List.of();
+    }
+    Findings findings = new Findings();
+    keepers()
+        .forEach(
+            each ->
+                each.checkPlan(plan.planContext(), planned(plan), context.sessionPool(), findings));
+    return findings.all();
+  }
+
+  /** Returns each record for the hosts on which the plan changes it. */
+  List<Map<String, Resource>> changes(ClusterPlan plan) {
+    return keepers()
+        .map(each -> each.records(plan.planContext(), planned(plan), context.sessionPool()))
+        .toList();
+  }
+
+  private static List<Planned> planned(ClusterPlan plan) {
+    return plan.itemsByHost().values().stream()
+        .flatMap(List::stream)
+        .map(
+            item ->
+                new Planned(
+                    item.hostPhase().host(),
+                    item.hostPhase().phase().component(),
+                    item.resource(),
+                    item.observation().drift()))
+        .toList();
+  }
+}
