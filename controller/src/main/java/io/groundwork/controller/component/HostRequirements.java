@@ -129,6 +129,16 @@ public final class HostRequirements {
     return dataDirectories.stream().map(DataDirectory::path).toList();
   }
 
+  /**
+   * Returns those that must be writable and have space: all but exports, which may be read-only.
+   */
+  public List<String> writtenDirectories() {
+    return dataDirectories.stream()
+        .filter(each -> each.kind() != DataDirectory.Kind.EXPORT)
+        .map(DataDirectory::path)
+        .toList();
+  }
+
   public List<DataDirectory> declaredData() {
     return List.copyOf(dataDirectories);
   }

@@ -41,7 +41,7 @@ final class DiskChecks {
     List<String> all = new ArrayList<>(SYSTEM);
     for (Component component : components) {
       if (host.has(component.schema().name())) {
-        all.addAll(component.requirements(planContext.inventory(), host).dataDirectories());
+        all.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
       }
     }
     writable(new HostCheck(findings, host.name(), "writable"), facts, all);

@@ -5,30 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.docs.AllComponents;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.inventory.Host;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plans every component on sample clusters, and compares its data with what it declares. */
 class DeclaredDataTest {
 
   @Test
-  void everyComponentDeclaresExactlyItsDataDirectories() {
-    List<Component> components =
-        ServiceLoader.load(Component.class).stream().map(ServiceLoader.Provider::get).toList();
-    Map<String, Boolean> isPlanned = new TreeMap<>();
-    for (PlanContextBuilder cluster : clusters()) {
+  void everyComponentDeclaresExactlyItsDataDirectories(@TempDir Path authority) {
+    for (PlanContextBuilder cluster : AllComponents.clusters(authority)) {
       PlanContext planContext = cluster.planContext();
-      for (Component component : components) {
+      for (Component component : AllComponents.components()) {
         String name = component.schema().name();
         List<Host> hosts = planContext.hostsWith(name);
-        isPlanned.merge(name, !hosts.isEmpty(), Boolean::logicalOr);
         List<Phase> phases = hosts.isEmpty() ? List.of() : component.phases(planContext);
         for (Host host : hosts) {
           assertThat(component.requirements(planContext.inventory(), host).dataDirectories())
@@ -37,24 +33,22 @@ class DeclaredDataTest {
         }
       }
     }
-    // These run no service of their own.
-    isPlanned.keySet().removeAll(Set.of("metrics", "security", "playbook"));
-    assertThat(isPlanned).as("components that clusters() has").doesNotContainValue(false);
   }
 
-  private static List<PlanContextBuilder> clusters() {
-    return List.of(
-        PlanContextBuilder.threeNodes()
-            .set("/components/zookeeper/properties", "{dataLogDir: /log}"),
-        PlanContextBuilder.kafka4()
-            .set("/hosts/node1/roles", "[kafka, kafka-controller, kafka-connect]")
-            .set(
-                "/components/node-exporter",
-                "{version: 1.8.2, archive: /dist/node_exporter.tar.gz}")
-            .set("/hosts/node2/roles", "[kafka, kafka-controller, node-exporter]"),
-        PlanContextBuilder.example("kafka-on-kubernetes.yaml"),
-        PlanContextBuilder.example("kafka-on-kubernetes-nfs.yaml"),
-        PlanContextBuilder.example("pulsar.yaml"));
+  /** A read-only or full file system is no fault of an export. */
+  @Test
+  void anExportNeedNotBeWritable() {
+    PlanContextBuilder cluster = PlanContextBuilder.example("nfs.yaml");
+    Host server =
+        cluster.inventory().hosts().values().stream()
+            .filter(host -> host.roles().contains("nfs"))
+            .findFirst()
+            .orElseThrow();
+    HostRequirements requirements =
+        PlanContextBuilder.component("nfs").requirements(cluster.inventory(), server);
+
+    assertThat(requirements.dataDirectories()).isNotEmpty();
+    assertThat(requirements.writtenDirectories()).isEmpty();
   }
 
   /** Groundwork's own records hold no service's data. kubeadm itself creates etcd's directory. */

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /** Builds clusters that together have every component, with default ports and directories. */
-final class AllComponents {
+public final class AllComponents {
   private static final String DIGEST = "sha256: " + "d".repeat(64);
 
   private AllComponents() {}
 
-  static List<Component> components() {
+  public static List<Component> components() {
     return ServiceLoader.load(Component.class).stream().map(ServiceLoader.Provider::get).toList();
   }
 
@@ -23,7 +23,7 @@ final class AllComponents {
    *
    * @param authority an empty folder for the certificate authority
    */
-  static List<PlanContextBuilder> clusters(Path authority) {
+  public static List<PlanContextBuilder> clusters(Path authority) {
     List<PlanContextBuilder> clusters =
         List.of(
             encrypted(withMachineSettings(PlanContextBuilder.kafka4()), authority),

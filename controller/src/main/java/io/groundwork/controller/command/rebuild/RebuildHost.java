@@ -9,8 +9,6 @@ import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.security.HostKeyRetirement;
@@ -28,7 +26,6 @@ import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -301,38 +298,5 @@ final class RebuildHost {
 
   private void note(String text) {
     context.note(host.name(), "", text);
-  }
-
-  /**
-   * Starts members during a rebuild without checking that they have their data. The rebuild has run
-   * stricter checks before, and the user has given up by name what would be lost.
-   */
-  private record RebuildRestartPolicy(RollingRestartPolicy rollingRestartPolicy)
-      implements RollingRestartPolicy {
-
-    @Override
-    public List<String> restartOrder(List<String> hosts, NodeQueries nodeQueries) {
-      return rollingRestartPolicy.restartOrder(hosts, nodeQueries);
-    }
-
-    @Override
-    public List<Step> stepsBetweenRestarts(String host) {
-      return rollingRestartPolicy.stepsBetweenRestarts(host);
-    }
-
-    @Override
-    public List<Gate> stopGates(String host) {
-      return rollingRestartPolicy.stopGates(host);
-    }
-
-    @Override
-    public boolean needsAllHosts() {
-      return rollingRestartPolicy.needsAllHosts();
-    }
-
-    @Override
-    public List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
-      return rollingRestartPolicy.availabilityRisks(hosts, nodeQueries);
-    }
   }
 }

@@ -2,9 +2,7 @@ package io.groundwork.controller.component.kubeadm;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
-import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.resource.KubernetesMember;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -17,10 +15,8 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
-import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterCertificates;
-import io.groundwork.controller.component.kubeadm.cluster.ClusterEdits;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
@@ -28,25 +24,9 @@ import io.groundwork.controller.component.kubeadm.cluster.NodeDrain;
 import io.groundwork.controller.component.kubeadm.cluster.NodeReboot;
 import io.groundwork.controller.component.kubeadm.cluster.NodeRecovery;
 import io.groundwork.controller.component.kubeadm.cluster.WorkerExit;
-import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
-import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
-import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
-import io.groundwork.controller.component.kubeadm.machine.KubernetesLeftovers;
 import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
-import io.groundwork.controller.component.kubeadm.machine.RequiredTools;
-import io.groundwork.controller.component.kubeadm.machine.SingleRuntimeCheck;
-import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
-import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.PackageSource;
-import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
-import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
-import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
-import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
-import io.groundwork.controller.component.kubeadm.node.NameServers;
-import io.groundwork.controller.component.kubeadm.node.NodeVersion;
-import io.groundwork.controller.component.kubeadm.node.PreflightRules;
-import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -84,31 +64,7 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    HostRequirements requirements =
-        new HostRequirements()
-            .ports(ports(inventory, host))
-            .waivers(waivers(host))
-            .evidence(evidence(host));
-    String version = KubeNode.settings(host).version().toString();
-    for (ProgramArchive each : KubeNode.settings(host).archivesOfNode()) {
-      String place = KubeNode.NAME + ".archives." + each.name().text();
-      requirements.archive(
-          new ArchiveSpec(place, version, each.archive(), each.sha512(), each.sha256(), null)
-              .downloadedOn(each.download()));
-    }
-    KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
-    if (cluster != null && KubeNode.settings(host).controlPlane()) {
-      requirements.data(
-          List.of(KubernetesMember.ETCD_DATA), DataDirectory.Kind.STORE, KubeNode.UNIT);
-    }
-    if (cluster != null) {
-      cluster.images().forEach(each -> requirements.archive(file("images", each)));
-      SourceFile network = cluster.network();
-      if (network != null) {
-        requirements.archive(file("network", network));
-      }
-    }
-    return requirements;
+    return NodeRequirements.of(inventory, host);
   }
 
   @Override
@@ -118,91 +74,6 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
             && planContext.facts(host).files().containsKey(KubernetesMember.ETCD)
         ? Optional.of("this machine runs a member of etcd")
         : Optional.empty();
-  }
-
-  private static ArchiveSpec file(String setting, SourceFile file) {
-    String place = KubeNode.NAME + ".cluster." + setting;
-    return new ArchiveSpec(place, null, file.file(), file.sha512(), file.sha256(), null, true)
-        .downloadedOn(file.download());
-  }
-
-  private static List<String> evidence(Host host) {
-    List<String> paths = new ArrayList<>();
-    KubernetesLeftovers.evidence().forEach(paths::add);
-    SingleRuntimeCheck.evidence().forEach(paths::add);
-    RequiredTools.evidence().forEach(paths::add);
-    ClusterEdits.evidence().forEach(paths::add);
-    NameServers.evidence().forEach(paths::add);
-    if (KubeNode.settings(host).cluster() != null) {
-      NodeVersion.evidence().forEach(paths::add);
-      ClusterCertificates.evidence().forEach(paths::add);
-      paths.add(ClusterUpgrade.SNAPSHOTS.path());
-    }
-    KernelRequirements.sysctls(host)
-        .keySet()
-        .forEach(key -> paths.add(KernelRequirements.path(key)));
-    paths.addAll(
-        List.of(
-            KubeNode.BRIDGE,
-            KubeNode.PACKAGED_KUBEADM,
-            DuplicateMachineIds.UUID,
-            DuplicateMachineIds.ADDRESSES,
-            ClusterPreflight.BRIDGE_PLUGIN,
-            ClusterPreflight.ROUTES,
-            KernelRequirements.CGROUP_2,
-            ContainerRuntimePlan.DAEMON_JSON));
-    return paths;
-  }
-
-  private static List<String> waivers(Host host) {
-    KubernetesMinorVersion minorVersion =
-        KubernetesMinorVersion.of(KubeNode.settings(host).version()).orElse(null);
-    if (minorVersion == null) {
-      return List.copyOf(host.accept());
-    }
-    List<String> names = new ArrayList<>(KernelRequirements.acceptable(host, minorVersion));
-    if (KubeNode.settings(host).repository() != null) {
-      names.add(RepositoryValidation.unsigned(PackageSource.NAME));
-    }
-    if (KubeNode.settings(host).dockerRepository() != null) {
-      names.add(RepositoryValidation.unsigned(PackageSource.DOCKER));
-    }
-    names.add(ImageSupply.NAME);
-    return names;
-  }
-
-  /**
-   * The ports are those of Kubernetes' documentation. The pod network needs others, which its own
-   * documentation lists.
-   */
-  private static List<RequiredPort> ports(Inventory inventory, Host host) {
-    List<Host> nodes = inventory.with(KubeNode.NAME);
-    List<Host> planes = KubeNode.controlPlanes(inventory);
-    List<RequiredPort> openings = new ArrayList<>();
-    openings.add(RequiredPort.tcp("kubelet's API", PreflightRules.KUBELET_PORT).from(planes));
-    if (KubeNode.settings(host).controlPlane()) {
-      openings.add(
-          RequiredPort.tcp("Kubernetes' API server", KubernetesCluster.API_PORT)
-              .from(nodes)
-              .fromNetworks(podNetwork(inventory))
-              .fromClients());
-      openings.add(RequiredPort.tcp("etcd", 2379).through(2380).from(planes));
-      openings.add(RequiredPort.tcp("kube-controller-manager", 10257).from(planes));
-      openings.add(RequiredPort.tcp("kube-scheduler", 10259).from(planes));
-    } else {
-      openings.add(
-          RequiredPort.tcp("NodePort services", 30000).through(32767).from(nodes).fromClients());
-      openings.add(
-          RequiredPort.udp("NodePort services", 30000).through(32767).from(nodes).fromClients());
-    }
-    return openings;
-  }
-
-  /** Returns the network of the pods, which ask the API server; none without a cluster. */
-  private static List<String> podNetwork(Inventory inventory) {
-    return KubernetesCluster.of(inventory).stream()
-        .map(cluster -> cluster.settings().podNetwork().text())
-        .toList();
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
+import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.inventory.ComponentSchema;
@@ -88,7 +89,7 @@ public final class NfsComponent implements Component, StorageProvider {
       PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
     return WithdrawnExports.exported(planContext.facts(host)).anyMatch(path::equals)
         ? Optional.of(Exports.PATH + " lists it")
-        : Optional.empty();
+        : new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
   }
 
   @Override

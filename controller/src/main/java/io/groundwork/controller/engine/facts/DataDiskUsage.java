@@ -60,7 +60,7 @@ public final class DataDiskUsage {
             && context.scope().selectedComponents().contains(name)) {
           component
               .requirements(planContext.inventory(), host)
-              .dataDirectories()
+              .writtenDirectories()
               .forEach(
                   path ->
                       directories

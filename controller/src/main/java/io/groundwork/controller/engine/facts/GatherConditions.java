@@ -77,7 +77,7 @@ public final class GatherConditions {
     List<String> places = new ArrayList<>();
     for (Component component : context.runInputs().components().values()) {
       if (host.has(component.schema().name())) {
-        places.addAll(component.requirements(planContext.inventory(), host).dataDirectories());
+        places.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
       }
     }
     List<String> names =

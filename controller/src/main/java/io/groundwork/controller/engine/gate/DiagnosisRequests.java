@@ -75,7 +75,7 @@ record DiagnosisRequests(RunContext context, PhaseList phaseList) {
           .forEach(
               (name, component) -> {
                 if (host != null && host.has(name) && suspect.unit().equals(name + ".service")) {
-                  directories.addAll(component.requirements(inventory, host).dataDirectories());
+                  directories.addAll(component.requirements(inventory, host).writtenDirectories());
                 }
               });
     }

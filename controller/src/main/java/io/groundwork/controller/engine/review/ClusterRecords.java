@@ -113,11 +113,16 @@ final class ClusterRecords {
         .forEach(
             (key, values) -> {
               List<String> own = wanted.getOrDefault(key, key.endsWith(ID) ? values : List.of());
-              if (!key.endsWith(KEPT) && !own.containsAll(values)) {
+              if (!key.endsWith(KEPT) && !values.stream().allMatch(value -> has(own, value))) {
                 differences.add(key.replace('.', ' ') + " " + String.join(", ", values));
               }
             });
     return differences;
+  }
+
+  /** Version 1.2.0 recorded the directory above Pulsar's volumes. */
+  private static boolean has(List<String> own, String recorded) {
+    return own.stream().anyMatch(each -> (each + "/").startsWith(recorded + "/"));
   }
 
   /**
