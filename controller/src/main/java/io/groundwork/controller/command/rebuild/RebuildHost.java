@@ -103,7 +103,7 @@ final class RebuildHost {
       mountFirst(review, plan, mounts.get());
       return;
     }
-    context.stopAtError(UnmountedDisks.check(context, host, options.ignoredDisks()));
+    context.stopAtError(UnmountedDisks.check(context, planContext, host, options.ignoredDisks()));
     context.stopAtError(lost.findings(options.acceptedLosses()));
     List<String> question = announcePendingEdits(context, planContext, host.name());
     HostKeyRetirement keys =

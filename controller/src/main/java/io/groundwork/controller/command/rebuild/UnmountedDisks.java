@@ -1,23 +1,29 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.node.DirectoryState.Content;
 import io.groundwork.agent.node.DiskContent;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.session.Session;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a rebuild from taking a disk that is not mounted for a lost one.
  *
  * <p>A reinstalled machine has no record of where its data was, and a volume that is not active
  * cannot be looked into. So while a data directory is empty, every disk with content that is not
- * mounted counts, until the user names it as unrelated.
+ * mounted counts, until the user names it as unrelated. If the system has survived with its record,
+ * only the recorded file system counts, and what may contain it.
  */
 final class UnmountedDisks {
   private UnmountedDisks() {}
@@ -27,47 +33,60 @@ final class UnmountedDisks {
    *
    * @param ignored UUIDs and devices that the user has named
    */
-  static List<Finding> check(RunContext context, Host host, Set<String> ignored) {
-    List<String> directories =
-        context.runInputs().components().values().stream()
-            .filter(component -> host.has(component.schema().name()))
-            .map(component -> component.requirements(context.runInputs().inventory(), host))
-            .flatMap(requirements -> requirements.dataDirectories().stream())
-            .distinct()
-            .toList();
-    Session session = context.sessionPool().session(host.name());
-    Facts facts = session.gatherFacts(directories);
-    List<String> empty = directories.stream().filter(d -> isEmpty(facts.files().get(d))).toList();
-    if (empty.isEmpty()) {
+  static List<Finding> check(
+      RunContext context, PlanContext hosts, Host host, Set<String> ignored) {
+    HostData data = HostData.of(hosts.facts(host));
+    List<String> absent =
+        new MissingData(context, hosts)
+            .declared(host).stream()
+                .map(Declared::directory)
+                .filter(directory -> directory.kind() != Kind.SCRATCH)
+                .map(DataDirectory::path)
+                .filter(path -> lacksData(data, path))
+                .distinct()
+                .toList();
+    if (absent.isEmpty()) {
       return List.of();
     }
+    Facts facts =
+        context.sessionPool().session(host.name()).gatherFacts(List.of(Facts.DISK_CONTENTS));
     List<DiskContent> unmounted =
-        session.gatherFacts(List.of(Facts.DISK_CONTENTS)).diskContents().stream()
+        facts.diskContents().stream()
             .filter(DiskContent::mayHideData)
             .filter(disk -> !ignored.contains(name(disk)) && !ignored.contains(disk.device()))
+            .filter(disk -> absent.stream().anyMatch(path -> mayHold(disk, data, path)))
             .toList();
-    return unmounted.isEmpty() ? List.of() : List.of(finding(host, empty, unmounted));
+    return unmounted.isEmpty() ? List.of() : List.of(finding(host, absent, unmounted));
   }
 
-  /** The content of a link is its target, if that exists. */
-  private static boolean isEmpty(@Nullable FileFact directory) {
-    return directory == null
-        || (directory.content().isEmpty()
-            && directory.entries().stream().allMatch("lost+found"::equals));
+  private static boolean lacksData(HostData data, String path) {
+    RecordedDirectory recorded = data.record().entry(path).orElse(null);
+    return data.state(path)
+        .filter(
+            now ->
+                recorded == null
+                    ? now.content() != Content.FILLED
+                    : !recorded.fileSystem().isSame(now.fileSystem()))
+        .isPresent();
+  }
+
+  private static boolean mayHold(DiskContent disk, HostData data, String path) {
+    String uuid = data.record().entry(path).map(entry -> entry.fileSystem().uuid()).orElse(null);
+    return uuid == null || !disk.isMountable() || disk.uuid().equals(uuid);
   }
 
   private static String name(DiskContent disk) {
     return disk.uuid().isEmpty() ? disk.device() : disk.uuid();
   }
 
-  private static Finding finding(Host host, List<String> empty, List<DiskContent> unmounted) {
+  private static Finding finding(Host host, List<String> absent, List<DiskContent> unmounted) {
     List<DiskContent> mountable = unmounted.stream().filter(DiskContent::isMountable).toList();
     return Finding.error(
         host.name(),
         "disk-not-mounted",
-        "no data in "
-            + String.join(", ", empty)
-            + ", but not mounted: "
+        "the data of "
+            + String.join(", ", absent)
+            + " is not in place, and not mounted is: "
             + unmounted.stream().map(DiskContent::describe).collect(Collectors.joining(", ")),
         "the data may be there; rebuild would take it for lost, and fill another disk",
         unmounted.stream()

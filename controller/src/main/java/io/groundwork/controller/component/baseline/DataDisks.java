@@ -43,14 +43,6 @@ public final class DataDisks {
         .anyMatch(mount -> facts.mounts().stream().noneMatch(m -> m.path().equals(mount)));
   }
 
-  /**
-   * Checks whether a path will be on a file system that exists, but is not mounted yet. It may hold
-   * data, and {@link MountStage} mounts it before anything else changes.
-   */
-  public static boolean awaitsExistingDisk(PlanContext planContext, Host host, String path) {
-    return awaited(planContext, host).stream().anyMatch(d -> isWithin(path, d.mount()));
-  }
-
   private static boolean isWithin(String path, String mount) {
     return path.equals(mount) || path.startsWith(mount + "/");
   }

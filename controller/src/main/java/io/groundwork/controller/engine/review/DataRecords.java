@@ -5,10 +5,13 @@ import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.RecordedData;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
@@ -55,7 +58,10 @@ final class DataRecords {
       List<String> paths = declared.stream().map(each -> each.directory().path()).toList();
       RecordedData change =
           new RecordedData(
-              declared.stream().filter(each -> isInService(each.directory(), data)).toList(),
+              declared.stream()
+                  .filter(each -> isInService(each.directory(), data))
+                  .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
+                  .toList(),
               paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
               pathsOn(host.name(), overridden));
       DataRecord after = change.appliedTo(data.record(), states(declared, data));
@@ -115,6 +121,18 @@ final class DataRecords {
         && (!directory.kind().staysFilled()
             || data.record().entry(directory.path()).isPresent()
             || facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit())));
+  }
+
+  /** An empty mount point is not the directory that will have the data. */
+  private static boolean awaitsDisk(ClusterPlan plan, Host host, String path) {
+    return plan.items(host.name()).stream()
+        .filter(item -> item.observation().drift().has("mounted"))
+        .map(ClusterPlan.Item::resource)
+        .anyMatch(
+            resource ->
+                (resource instanceof DataDisk blank && PathFileSystem.isWithin(path, blank.path()))
+                    || (resource instanceof ExistingDisk disk
+                        && PathFileSystem.isWithin(path, disk.path())));
   }
 
   private static boolean isFinal(DataRecord record, HostData data, String path) {
