@@ -83,6 +83,11 @@ final class CredentialChange {
     return accountsThat(each -> !each.wanted().isEmpty());
   }
 
+  /** Returns the accounts that the plan deletes. */
+  Set<String> removed() {
+    return accountsThat(each -> each.wanted().isEmpty());
+  }
+
   /** Returns the accounts that Kafka has with another password. */
   Set<String> replaced() {
     return accountsThat(
@@ -217,9 +222,7 @@ final class CredentialChange {
         gone.removeIf(name -> kafka.data().containsKey(USER + name) && !hasGivenPassword(name));
       }
       // Also accounts that only version 1.2.0 has installed. A repeated run counts none twice.
-      Stream.concat(
-              accountsThat(each -> each.wanted().isEmpty()).stream(),
-              replaced().stream().filter(this::hasGivenPassword))
+      Stream.concat(removed().stream(), replaced().stream().filter(this::hasGivenPassword))
           .filter(
               name ->
                   installed.account(prefix + name).exists()

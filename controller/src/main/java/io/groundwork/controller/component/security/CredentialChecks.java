@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
@@ -122,6 +123,33 @@ final class CredentialChecks {
             });
     checkUnrecorded(change);
     checkScope(change, keys);
+    if (change.setsPasswords() && credentials.renewal() > installed.renewal()) {
+      checkUnlisted(change);
+    }
+  }
+
+  /** Names the accounts that a worker holds, and that a renewal misses. */
+  private void checkUnlisted(CredentialChange change) {
+    String user = KafkaQuery.Accounts.USER;
+    Set<String> removed = change.removed();
+    List<String> missed =
+        !(change.ask(Map.of()) instanceof Answer.Tree kafka)
+            ? List.of()
+            : kafka.data().keySet().stream()
+                .filter(
+                    each ->
+                        each.startsWith(user + ConnectNames.ACCOUNT_PREFIX)
+                            || each.equals(user + ConnectNames.WORKERS_ACCOUNT))
+                .map(each -> each.substring(user.length()))
+                .filter(name -> !change.listed().containsKey(name) && !removed.contains(name))
+                .sorted()
+                .toList();
+    if (!missed.isEmpty()) {
+      warn(
+          "security.renewal does not change the passwords of " + Format.shortList(missed),
+          "the inventory does not list their connectors or workers",
+          "List or remove them, then run install.");
+    }
   }
 
   private void checkFolder(Set<String> keys) {

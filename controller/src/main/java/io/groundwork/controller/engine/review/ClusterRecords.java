@@ -10,28 +10,21 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
-import io.groundwork.controller.report.Refusal;
-import io.groundwork.controller.report.RunAbortedException;
-import io.groundwork.controller.session.Session;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -245,6 +238,8 @@ final class ClusterRecords {
   void release(IntendedChange.Removal removal, boolean keepsData) {
     Map<String, Resource> changes = new TreeMap<>();
     List<Map<String, Resource>> all = new ArrayList<>();
+    List<String> further = new ArrayList<>(new ComponentRecords(context).paths());
+    further.add(InventoryHistory.PATH);
     for (String host : removal.hosts()) {
       ClusterRecord old =
           ClusterRecord.of(removal.planContext().facts().getOrDefault(host, Facts.NONE));
@@ -267,8 +262,7 @@ final class ClusterRecords {
           && (!old.marks().isEmpty()
               || removal.components().containsAll(context.runInputs().components().keySet()))) {
         changes.put(host, new File.Reverted(ClusterRecord.PATH, old.file().content()));
-        all.addAll(deletions(removal.planContext(), host, List.of(InventoryHistory.PATH)));
-        all.addAll(deletions(removal.planContext(), host, new ComponentRecords(context).paths()));
+        all.addAll(RecordFiles.deletions(removal.planContext(), host, further));
       } else if (!marks.equals(old.marks())) {
         changes.put(host, new ClusterRecord(old.name(), old.address(), marks).file());
       }
@@ -277,52 +271,12 @@ final class ClusterRecords {
     apply(all);
   }
 
-  /** Deletes the records that go with that of the cluster. The facts have all their lines. */
-  private static List<Map<String, Resource>> deletions(
-      PlanContext hosts, String host, List<String> paths) {
-    List<Map<String, Resource>> deletions = new ArrayList<>();
-    for (String path : paths) {
-      Facts.FileFact file = hosts.facts().getOrDefault(host, Facts.NONE).files().get(path + "#");
-      if (file != null) {
-        deletions.add(Map.of(host, new File.Reverted(path, file.content() + "\n")));
-      }
-    }
-    return deletions;
-  }
-
   private static String component(String key) {
     return key.substring(0, key.lastIndexOf('.'));
   }
 
-  /** Changes records, with one request to each host. */
+  /** Changes other records of the hosts, too. */
   void apply(List<Map<String, Resource>> records) {
-    Map<String, List<Resource>> changes = new TreeMap<>();
-    for (Map<String, Resource> each : records) {
-      each.forEach(
-          (host, change) -> changes.computeIfAbsent(host, key -> new ArrayList<>()).add(change));
-    }
-    List<Event.Failed> failures = Collections.synchronizedList(new ArrayList<>());
-    HostExecutor executor = context.executor();
-    List<CompletableFuture<Void>> ends = new ArrayList<>();
-    changes.forEach(
-        (host, own) -> {
-          Session.ResourceListener listener =
-              (index, drift, millis, error) -> {
-                if (error != null) {
-                  failures.add(
-                      new Refusal(
-                              own.get(index).id().replaceFirst("^(no )?file ", "")
-                                  + " cannot be changed",
-                              error,
-                              "Fix the cause, then run the command again.")
-                          .failure(host));
-                }
-              };
-          ends.add(executor.start(() -> context.sessionPool().apply(host, own, listener)));
-        });
-    HostExecutor.awaitAll(ends);
-    if (!context.report(failures)) {
-      throw new RunAbortedException("the cluster's records cannot be written");
-    }
+    new RecordFiles(context).apply(records);
   }
 }

@@ -5,9 +5,12 @@ import static io.groundwork.controller.component.security.RenewedCluster.SECURIT
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.fixture.RecordingRun;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +111,41 @@ class RetiredCredentialsTest {
     for (String account : SERVICES.split(" ", -1)) {
       assertThat(worker).contains(cluster.kafka.get(account)).doesNotContain(stolen.get(account));
     }
+  }
+
+  @Test
+  void anUnlistedConnectorIsNamedAndRenewedOnceItIsListedAgain() {
+    cluster.install();
+    String stolen = cluster.kafka.get("connect-shop");
+    cluster.spared.add("connect-shop");
+    cluster.hosts.remove(SHOP);
+
+    assertThat(install(SECURITY + "/renewal", "2"))
+        .singleElement()
+        .asString()
+        .contains("does not change the passwords of connect-shop");
+
+    install(SHOP, "{class: Shop}");
+    assertThat(cluster.kafka.get("connect-shop")).isNotEqualTo(stolen);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWorkerThatLeavesOrIsRebuiltNamesTheStepThatLocksItOut(boolean leaves) {
+    install(SECURITY + "/renewal", "2");
+    RecordingRun run = new RecordingRun(cluster.hosts, cluster);
+    PlanContext all = cluster.hosts.planContext();
+    Host worker = cluster.hosts.host("c2");
+
+    var unused =
+        leaves
+            ? HostKeyRetirement.ofRemoved(run, all, cluster.hosts.planContextWithout("c2"), worker)
+            : HostKeyRetirement.ofRebuilt(run, all, worker);
+
+    assertThat(run.events)
+        .singleElement()
+        .asString()
+        .contains("stay valid", "security.renewal to 3");
   }
 
   @Test

@@ -1,0 +1,66 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.session.Session;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Writes and deletes the hosts' records. That counts as no change of the run. */
+record RecordFiles(RunContext context) {
+
+  /** Deletes the records that go with that of the cluster. The facts have all their lines. */
+  static List<Map<String, Resource>> deletions(PlanContext hosts, String host, List<String> paths) {
+    List<Map<String, Resource>> deletions = new ArrayList<>();
+    for (String path : paths) {
+      Facts.FileFact file = hosts.facts().getOrDefault(host, Facts.NONE).files().get(path + "#");
+      if (file != null) {
+        deletions.add(Map.of(host, new File.Reverted(path, file.content() + "\n")));
+      }
+    }
+    return deletions;
+  }
+
+  /** Changes records, with one request to each host. */
+  void apply(List<Map<String, Resource>> records) {
+    Map<String, List<Resource>> changes = new TreeMap<>();
+    for (Map<String, Resource> each : records) {
+      each.forEach(
+          (host, change) -> changes.computeIfAbsent(host, key -> new ArrayList<>()).add(change));
+    }
+    List<Event.Failed> failures = Collections.synchronizedList(new ArrayList<>());
+    HostExecutor executor = context.executor();
+    List<CompletableFuture<Void>> ends = new ArrayList<>();
+    changes.forEach(
+        (host, own) -> {
+          Session.ResourceListener listener =
+              (index, drift, millis, error) -> {
+                if (error != null) {
+                  failures.add(
+                      new Refusal(
+                              own.get(index).id().replaceFirst("^(no )?file ", "")
+                                  + " cannot be changed",
+                              error,
+                              "Fix the cause, then run the command again.")
+                          .failure(host));
+                }
+              };
+          ends.add(executor.start(() -> context.sessionPool().apply(host, own, listener)));
+        });
+    HostExecutor.awaitAll(ends);
+    if (!context.report(failures)) {
+      throw new RunAbortedException("the cluster's records cannot be written");
+    }
+  }
+}
