@@ -41,6 +41,15 @@ class TakenAwayRightsIT {
           new ResourcePattern(ResourceType.TOPIC, "notes", PatternType.LITERAL),
           new AccessControlEntry("User:ops", "*", AclOperation.WRITE, AclPermissionType.ALLOW));
 
+  /** Defines Apache's script, which a tarball in the lab's cache may lack. */
+  private static final String ACL_TOOL =
+      """
+      set -e
+      class=org.apache.kafka.tools.AclCommand
+      grep -qF kafka/admin/AclCommand.class /opt/kafka/current/libs/kafka*.jar && class=kafka.admin.AclCommand
+      kafka-acls.sh() { kafka-run-class.sh "$class" "$@"; }
+      """;
+
   private final Lab lab;
   @TempDir private Path folder;
 
@@ -206,7 +215,7 @@ class TakenAwayRightsIT {
     for (JsonNode finding : output.events("finding")) {
       if (finding.path("check").asText().equals(check)) {
         String commands = finding.path("do").asText().split("On node1, after sudo -i: ", 2)[1];
-        lab.script("enter", "node1", "bash", "-lc", "set -e; " + commands).expectExit(0);
+        lab.script("enter", "node1", "bash", "-lc", ACL_TOOL + commands).expectExit(0);
       }
     }
   }
