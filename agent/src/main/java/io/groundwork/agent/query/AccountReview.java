@@ -16,8 +16,8 @@ import java.util.List;
  *     record
  * @param formerLogins users that the inventory lacks, whose password is older than the record and
  *     looks like one that Groundwork has set
- * @param unlistedConnectors the accounts that the inventory lacks, and that are kept because a
- *     connector may use them
+ * @param unlistedServices the accounts that the inventory lacks, and that are kept because workers
+ *     or a connector may use them
  */
 public record AccountReview(
     boolean isRecorded,
@@ -26,7 +26,7 @@ public record AccountReview(
     List<Acl> inherited,
     List<Acl> unexplained,
     List<String> formerLogins,
-    List<String> unlistedConnectors)
+    List<String> unlistedServices)
     implements Answer {
 
   /**

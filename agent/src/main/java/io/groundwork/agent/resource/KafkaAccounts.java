@@ -108,7 +108,8 @@ public record KafkaAccounts(
     List<String> users = passwords.keySet().stream().sorted().toList();
     Reviewed first =
         review(cluster, new WantedAccounts(users, subjects, rights, removesOthers, List.of()));
-    List<String> deleted = new ArrayList<>(first.review().unlistedConnectors());
+    List<String> deleted = new ArrayList<>(first.review().unlistedServices());
+    deleted.remove(ConnectNames.WORKERS_ACCOUNT);
     if (!deleted.isEmpty()) {
       connectors(cluster).forEach(name -> deleted.remove(ConnectNames.ACCOUNT_PREFIX + name));
     }

@@ -1,7 +1,6 @@
 package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.AccountReview;
-import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.WantedAccounts;
@@ -83,10 +82,7 @@ final class AccountComparison {
         reported(keptAcls(added::contains)),
         reported(unexplainedAcls()),
         olderPasswords().filter(user -> !inUse.contains(user)).toList(),
-        inUse.stream()
-            .filter(user -> user.startsWith(ConnectNames.ACCOUNT_PREFIX))
-            .sorted()
-            .toList());
+        inUse.stream().sorted().toList());
   }
 
   List<AclBinding> missingAcls() {

@@ -201,6 +201,8 @@ class TakenAwayRightsTest {
 
     cluster.install(keeping());
     assertThat(cluster.rights()).containsExactlyInAnyOrder(WORKERS, SHOP);
+    assertThat(cluster.review(keeping()).unlistedServices())
+        .containsExactly("connect-shop", "kafka-connect");
 
     cluster.hasConfigTopic = false;
     cluster.install(keeping());

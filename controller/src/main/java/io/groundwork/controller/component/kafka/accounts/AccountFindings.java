@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.AccountReview.Acl;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.security.HostIdentity;
@@ -50,6 +51,22 @@ record AccountFindings(Brokers brokers, AccountReview review) {
                           + word(user))));
     }
     return findings;
+  }
+
+  /** Warns of Connect's accounts in a cluster whose inventory has no workers. */
+  List<Finding> ofUnlistedConnect() {
+    return review.unlistedServices().contains(ConnectNames.WORKERS_ACCOUNT)
+        ? List.of(
+            Finding.warning(
+                null,
+                "user-unlisted",
+                "the inventory lacks Kafka Connect, whose accounts can still log in: "
+                    + Format.shortList(review.unlistedServices()),
+                "they stay while its config topic exists, because its workers may only be stopped",
+                "List the workers again. To give Connect up, run 'groundwork remove --topic "
+                    + ConnectNames.CONFIG_TOPIC
+                    + "', then 'groundwork install'."))
+        : List.of();
   }
 
   /** Refuses new users whose name has ACLs that Groundwork may not remove. */

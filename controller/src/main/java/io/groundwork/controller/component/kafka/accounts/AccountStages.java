@@ -111,6 +111,7 @@ public final class AccountStages implements LiveStages {
   private List<Finding> newFindings(Reading reading) {
     AccountFindings findings = new AccountFindings(reading.brokers(), reading.accounts().review());
     List<Finding> all = new ArrayList<>(findings.olderThanRecord());
+    all.addAll(findings.ofUnlistedConnect());
     boolean changesBrokers =
         run.selectedComponents().contains(Broker.NAME)
             && reading.brokers().reachable().stream()

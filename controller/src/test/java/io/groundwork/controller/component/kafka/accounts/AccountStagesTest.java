@@ -220,6 +220,19 @@ class AccountStagesTest {
   }
 
   @Test
+  void theAccountsOfAConnectThatTheInventoryLacksAreNamed() {
+    List<String> services = List.of("kafka-connect");
+    answer =
+        new AccountReview(true, List.of(), List.of(), List.of(), List.of(), List.of(), services);
+
+    assertThat(expect(answer)).isEmpty();
+
+    assertThat(findings())
+        .containsExactly(
+            "WARNING user-unlisted: the inventory lacks Kafka Connect, whose accounts can still log in: kafka-connect");
+  }
+
+  @Test
   void theStoredDigestOfASubjectStaysTheSame() {
     assertThat(cluster.resource(KafkaAccounts.class, "kafka", "node1").subjects())
         .isEqualTo(Map.of("ops", "a92c36e66a25ee99"));
