@@ -6,20 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.resource.File;
 import io.groundwork.controller.command.execution.CommandNames;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.engine.FakeComponent;
+import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangingCommand;
-import io.groundwork.controller.engine.review.Exemptions;
 import io.groundwork.controller.engine.review.ReviewCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +38,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs every command that changes something against one refused situation for every check. The
- * switches here and in {@link ReviewScenario} do not compile without a row for each.
+ * Runs every command that changes something against one refused situation for every check: with the
+ * last inventory and an older one, and with and without an --only that leaves the situation's
+ * component out. The switches here and in {@link ReviewScenario} do not compile without a row for
+ * each, and {@link ExpectedRefusals} has the results.
  */
 @Timeout(30)
 class ReviewPairsTest {
@@ -73,6 +80,17 @@ class ReviewPairsTest {
           "manual",
           "lab",
           "demo");
+
+  /** These reject --only, reboot and rebuild already in their command lines. */
+  private static final Set<ChangingCommand> WITHOUT_ONLY =
+      EnumSet.of(
+          ChangingCommand.REBOOT,
+          ChangingCommand.REMOVE_MIRROR,
+          ChangingCommand.FAILOVER,
+          ChangingCommand.REMOVE_HOST,
+          ChangingCommand.REMOVE_DEAD_HOST,
+          ChangingCommand.REBUILD);
+
   private static final Finding REFUSED =
       new Finding(null, "situation", Level.ERROR, "it is refused", "", "", false);
 
@@ -90,6 +108,8 @@ class ReviewPairsTest {
           after(
               () -> hosts.record("prod", Map.of("keeper.directories", List.of("/prod"))),
               "belongs to the cluster prod");
+      case INSTALLED ->
+          after(() -> hosts.recordRoles("a", "kafka-connect"), "which the inventory lacks");
       case TAKEOVER_BEGUN ->
           after(() -> hosts.adopt(FOUND, FOUND, FOUND), "have not been taken over yet");
       case TAKEOVER_FINISHED ->
@@ -174,42 +194,107 @@ class ReviewPairsTest {
     }
   }
 
+  /** The age of the inventory. */
+  enum Age {
+    LAST,
+    OLDER
+  }
+
+  /** What --only selects. The situations lie in the keeper, or in the machine. */
+  enum Only {
+    ALL,
+    BROKER
+  }
+
   static Stream<Arguments> pairs() {
-    return Stream.of(ChangingCommand.values())
-        .flatMap(
-            command -> Stream.of(ReviewCheck.values()).map(check -> Arguments.of(command, check)));
+    List<Arguments> all = new ArrayList<>();
+    for (ChangingCommand command : ChangingCommand.values()) {
+      for (ReviewCheck check : ReviewCheck.values()) {
+        for (Age age : Age.values()) {
+          all.add(Arguments.of(command, check, age, Only.ALL));
+          if (!WITHOUT_ONLY.contains(command)) {
+            all.add(Arguments.of(command, check, age, Only.BROKER));
+          }
+        }
+      }
+    }
+    return all.stream();
   }
 
   static Stream<Arguments> pairsOfDryRuns() {
     return pairs().filter(pair -> pair.get()[0] != ChangingCommand.START);
   }
 
-  @ParameterizedTest(name = "{0}, {1}")
+  /** Lets the hosts remember the inventory, and for an older one another that came after it. */
+  private void remember(Age age) {
+    RunInputs inputs = hosts.run.inputs();
+    InventoryHistory own =
+        InventoryHistory.NONE.with(InventoryHistory.digest(inputs.inventory()), inputs.runInfo());
+    InventoryHistory all = age == Age.OLDER ? own.with("0".repeat(64), inputs.runInfo()) : own;
+    for (FakeSession node : hosts.run.nodes.values()) {
+      node.facts.file(InventoryHistory.EVIDENCE, all.file().content());
+    }
+  }
+
+  /** Leaves the keeper out, and gives every command something to do with the broker. */
+  private void selectOnlyTheBroker() {
+    File notes = RunScenario.file("/etc/broker-notes");
+    hosts.run.phase(hosts.run.components.get("broker"), "Finish", notes);
+    hosts.run.differs("broker", notes, "content");
+    hosts.machines.get("c").stop(ReviewScenario.BROKER.unit());
+    hosts.run.only = List.of("broker");
+  }
+
+  @ParameterizedTest(name = "{0}, {1}, {2}, {3}")
   @MethodSource("pairs")
-  void aCommandIsRefusedBeforeAnyChangeUnlessItIsExempt(
-      ChangingCommand command, ReviewCheck check) {
+  void aCommandIsRefusedBeforeAnyChangeWhereThatIsExpected(
+      ChangingCommand command, ReviewCheck check, Age age, Only only) {
     prepare(command);
+    if (only == Only.BROKER) {
+      selectOnlyTheBroker();
+    }
     String refusal = arrange(check);
+    remember(age);
 
     hosts.run(command);
 
-    if (Exemptions.reason(command, check).isPresent()) {
-      assertThat(hosts.errors()).noneMatch(error -> error.contains(refusal));
-    } else {
+    if (ExpectedRefusals.isRefused(command, check, only == Only.ALL)) {
       assertThat(hosts.errors()).anyMatch(error -> error.contains(refusal));
       assertThat(hosts.run.exit()).isEqualTo(3);
       assertThat(hosts.changes()).isEmpty();
       assertThat(hosts.applied).isEmpty();
       assertThat(hosts.questions).isEmpty();
+    } else {
+      assertThat(hosts.errors()).noneMatch(error -> error.contains(refusal));
+    }
+    boolean isRejected = WITHOUT_ONLY.contains(command) && !hosts.run.only.isEmpty();
+    // The records of another cluster say nothing about this inventory.
+    if (check != ReviewCheck.CLUSTER && !isRejected) {
+      assertThat(hosts.run.events(Finding.class))
+          .filteredOn(each -> each.check().equals("older-inventory"))
+          .hasSize(age == Age.OLDER ? 1 : 0);
     }
   }
 
-  @ParameterizedTest(name = "{0}, {1}")
+  @ParameterizedTest(name = "{0}, {1}, {2}, {3}")
   @MethodSource("pairsOfDryRuns")
-  void itsDryRunReportsTheSame(ChangingCommand command, ReviewCheck check) {
+  void itsDryRunReportsTheSame(ChangingCommand command, ReviewCheck check, Age age, Only only) {
     hosts.dryRun = true;
-    aCommandIsRefusedBeforeAnyChangeUnlessItIsExempt(command, check);
+
+    aCommandIsRefusedBeforeAnyChangeWhereThatIsExpected(command, check, age, only);
+
     assertThat(hosts.changes()).isEmpty();
+    assertThat(hosts.applied).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMOVE_HOST", "REMOVE_DEAD_HOST", "REMOVE_MIRROR", "FAILOVER"})
+  void aCommandForTheWholeClusterRejectsOnly(ChangingCommand command) {
+    selectOnlyTheBroker();
+
+    hosts.run(command);
+
+    assertThat(hosts.errors()).singleElement().asString().contains("--limit and --only");
     assertThat(hosts.applied).isEmpty();
   }
 

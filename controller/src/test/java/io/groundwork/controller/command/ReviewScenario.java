@@ -40,6 +40,8 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
@@ -53,6 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
@@ -139,6 +142,31 @@ final class ReviewScenario {
                 new ClusterRecord(cluster, host + ".test", marks).file().content()));
   }
 
+  /** Gives every host the record of these hosts, which have all roles. */
+  void recordHosts(String... names) {
+    List<InstalledHost> all =
+        Stream.of(names)
+            .map(
+                name ->
+                    new InstalledHost(
+                        name,
+                        name + ".test",
+                        List.of("broker", "keeper", "runtime"),
+                        Map.of("keeper.directories", List.of(DATA))))
+            .toList();
+    String text = new InstalledHosts(1, all).file().content();
+    run.nodes.values().forEach(node -> node.facts.file(InstalledHosts.EVIDENCE, text));
+  }
+
+  /** Records further members of the cluster on a host, which the inventory does not know. */
+  void recordRoles(String host, String... roles) {
+    Stream.of(roles).forEach(role -> run.component(role, "cluster"));
+    InstalledHost installed = new InstalledHost(host, host + ".test", List.of(roles), Map.of());
+    node(host)
+        .facts
+        .file(InstalledHosts.EVIDENCE, new InstalledHosts(1, List.of(installed)).file().content());
+  }
+
   /** Makes the keeper an adopted one, with its members on a, b and c in these stages. */
   void adopt(FormerMember.Stage... stages) {
     keeper.takeovers.clear();
@@ -200,7 +228,7 @@ final class ReviewScenario {
     };
   }
 
-  private static FakeHostKeys trustedKeys() {
+  static FakeHostKeys trustedKeys() {
     FakeHostKeys keys = new FakeHostKeys();
     keys.known = FakeHostKeys.NEW;
     return keys;

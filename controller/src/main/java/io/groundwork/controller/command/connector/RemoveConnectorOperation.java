@@ -4,6 +4,7 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ClusterConnectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorRemoval;
@@ -21,11 +22,13 @@ import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Deletes one connector, then its secrets on the workers, and says what stays behind. Secrets that
@@ -45,7 +48,9 @@ public record RemoveConnectorOperation(String name, boolean dryRun, UserConsent 
     }
     PlanContext planContext =
         new Preflight(context).connect(dryRun ? Access.VERIFY : Access.CHANGE);
-    ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_CONNECTOR);
+    ChangeReview review =
+        new ChangeReview(context, ChangingCommand.REMOVE_CONNECTOR)
+            .actingOn(new Target(context.changeableHosts(), Set.of(Worker.NAME), false));
     review.require(planContext, hosts -> new IntendedChange.InCluster(hosts, true));
     ConnectorLookup lookup = new ConnectorLookup(context, name);
     Workers workers = lookup.workers(planContext);

@@ -15,11 +15,13 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Deletes a mirror with its positions and secrets. The copied topics and the groups stay. */
 public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent consent)
@@ -31,7 +33,9 @@ public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent con
       throw MirrorRun.unknown(inventory, name, "this is no name of a mirror");
     }
     MirrorRun run = MirrorRun.connect(context, name, dryRun);
-    ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_MIRROR);
+    ChangeReview review =
+        new ChangeReview(context, ChangingCommand.REMOVE_MIRROR)
+            .actingOn(new Target(context.changeableHosts(), Set.of(Worker.NAME), false));
     review.require(run.hosts(), hosts -> new IntendedChange.InCluster(hosts, true));
     boolean isListed = ListedMirror.named(inventory, name).isPresent();
     try {

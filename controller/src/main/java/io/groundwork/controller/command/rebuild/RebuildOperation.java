@@ -16,6 +16,7 @@ import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
@@ -91,7 +92,9 @@ public final class RebuildOperation implements Operation {
     Map<String, Facts> facts = new LinkedHashMap<>(others(context, others));
     PlanContext rest =
         new Preflight(context.withInventory(others)).preparePlanContext(Map.copyOf(facts));
-    ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
+    ChangeReview review =
+        new ChangeReview(context, ChangingCommand.REBUILD)
+            .actingOn(new Target(Set.of(name), context.selectedComponents(), false));
     review.identify(rest);
     PendingStages steps = new PendingStages(context.withInventory(others), rest);
     Optional<HostKeys.Key> fresh = proof.accepted(compared);

@@ -17,10 +17,12 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,23 +87,26 @@ public final class RemoveOperation implements Operation {
   @Override
   public void run(RunContext context) {
     LeavingHost leaving = connect(context);
+    boolean deletesData = removeOptions.dataDeletionConsent() != null;
+    IntendedChange.Removal removal = leaving.removal();
+    Set<String> components = removal == null ? context.selectedComponents() : removal.components();
     ChangeReview review =
         new ChangeReview(
-            context,
-            reachability == null ? ChangingCommand.REMOVE_HOST : ChangingCommand.REMOVE_DEAD_HOST);
+                context,
+                reachability == null
+                    ? ChangingCommand.REMOVE_HOST
+                    : ChangingCommand.REMOVE_DEAD_HOST)
+            .actingOn(new Target(Set.of(removeOptions.host()), components, deletesData));
     review.identify(leaving.reached());
     List<MemberExit> memberExits = leaving.requireDispensable();
     RemainingHostSteps remaining = leaving.remaining();
     RunContext others = remaining.context();
     PlanContext rest = remaining.planContext();
-    boolean deletesData = removeOptions.dataDeletionConsent() != null;
     Outage gone =
         reachability == null ? null : Outage.of(Outage.Kind.GONE, List.of(leaving.host()));
     ClusterPlan plan =
         review
-            .require(
-                rest,
-                hosts -> new Departure(remaining.plan(), leaving.removal(), gone, deletesData))
+            .require(rest, hosts -> new Departure(remaining.plan(), removal, gone, deletesData))
             .plan();
     PartitionRebalance moves =
         leaving.host().has(HostRemoval.KAFKA)

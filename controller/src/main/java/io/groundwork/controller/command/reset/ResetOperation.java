@@ -18,6 +18,7 @@ import io.groundwork.controller.engine.plan.ResetPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,9 @@ public final class ResetOperation implements Operation {
             && members.stream().anyMatch(checks::isSelected)
             && members.stream().anyMatch(each -> each.isTaken() || each.runsFormerProcess());
     ChangeReview review =
-        new ChangeReview(context, handsBack ? ChangingCommand.HAND_BACK : ChangingCommand.RESET);
+        new ChangeReview(context, handsBack ? ChangingCommand.HAND_BACK : ChangingCommand.RESET)
+            .actingOn(
+                new Target(context.changeableHosts(), context.selectedComponents(), data != null));
     Reset reset = review.require(planContext, hosts -> plan(checks, handsBack));
     HandBackPlan handBack = reset.handBack();
     List<AdoptedMember> adopted =

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
@@ -9,6 +10,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberComponent;
@@ -62,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
-public final class KafkaComponent implements MemberComponent {
+public final class KafkaComponent implements MemberComponent, InstalledValues {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -129,6 +131,22 @@ public final class KafkaComponent implements MemberComponent {
             condition);
       }
     }
+  }
+
+  @Override
+  public List<String> installedDirectories(Facts facts) {
+    return RunningProcess.ofBroker(facts).directories();
+  }
+
+  @Override
+  public Map<String, String> installedSettings(Facts facts) {
+    String id = RunningProcess.ofBroker(facts).id();
+    return id == null ? Map.of() : Map.of("id", id);
+  }
+
+  @Override
+  public String directorySettings(List<String> directories) {
+    return "log_dirs: " + directories;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberExit;
@@ -51,6 +52,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs the controllers of a Kafka cluster without ZooKeeper. */
 @AutoService(Component.class)
-public final class KafkaControllerComponent implements MemberComponent {
+public final class KafkaControllerComponent implements MemberComponent, InstalledValues {
 
   @Override
   public ComponentSchema schema() {
@@ -146,6 +148,17 @@ public final class KafkaControllerComponent implements MemberComponent {
             kafka.sha256(),
             host.has(Broker.NAME) ? host.name() : null)
         .downloadedOn(kafka.download());
+  }
+
+  @Override
+  public List<String> installedDirectories(Facts facts) {
+    return RunningProcess.ofController(facts).directories();
+  }
+
+  @Override
+  public Map<String, String> installedSettings(Facts facts) {
+    String id = RunningProcess.ofController(facts).id();
+    return id == null ? Map.of() : Map.of("id", id);
   }
 
   @Override

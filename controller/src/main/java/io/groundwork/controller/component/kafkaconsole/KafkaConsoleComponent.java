@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -31,12 +32,13 @@ import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Secret;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a web console for Kafka in the Kubernetes cluster: Kafbat UI. */
 @AutoService(Component.class)
-public final class KafkaConsoleComponent implements KubernetesWorkload {
+public final class KafkaConsoleComponent implements KubernetesWorkload, InstalledValues {
   private static final String NAME = ConsoleManifest.NAME;
 
   @Override
@@ -157,6 +159,11 @@ public final class KafkaConsoleComponent implements KubernetesWorkload {
       PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
     new ImageSupply(planContext, nodeQueries, findings)
         .check(host, List.of(settings(host).image()), NAME + ".image");
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return Map.of("namespace", settings(host).namespace());
   }
 
   @Override

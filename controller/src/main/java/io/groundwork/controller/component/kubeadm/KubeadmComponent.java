@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
@@ -9,6 +10,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -34,6 +36,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -44,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * with kubeadm, and adds the nodes.
  */
 @AutoService(Component.class)
-public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
+public final class KubeadmComponent implements ClusteredComponent, RebootHooks, InstalledValues {
 
   @Override
   public ComponentSchema schema() {
@@ -74,6 +77,19 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks {
             && planContext.facts(host).files().containsKey(KubernetesMember.ETCD)
         ? Optional.of("this machine runs a member of etcd")
         : Optional.empty();
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return Map.of("node", KubeNode.settings(host).controlPlane() ? "control-plane" : "worker");
+  }
+
+  /** A control plane that is listed as a worker would be reset with its etcd, without a word. */
+  @Override
+  public Map<String, String> installedSettings(Facts facts) {
+    return facts.files().containsKey(KubernetesMember.ETCD)
+        ? Map.of("node", "control-plane")
+        : Map.of();
   }
 
   @Override

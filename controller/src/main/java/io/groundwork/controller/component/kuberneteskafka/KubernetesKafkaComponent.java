@@ -5,6 +5,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
@@ -28,11 +29,13 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs Kafka in the Kubernetes cluster, on the hosts with the role. */
 @AutoService(Component.class)
-public final class KubernetesKafkaComponent implements KubernetesWorkload, RebootHooks {
+public final class KubernetesKafkaComponent
+    implements KubernetesWorkload, RebootHooks, InstalledValues {
   private static final String NAME = KubernetesKafka.NAME;
 
   @Override
@@ -89,6 +92,11 @@ public final class KubernetesKafkaComponent implements KubernetesWorkload, Reboo
 
   private static KubernetesKafkaSettings settings(Inventory inventory) {
     return KubernetesKafka.settings(inventory.with(NAME).get(0));
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return Map.of("namespace", KubernetesKafka.settings(host).namespace());
   }
 
   @Override

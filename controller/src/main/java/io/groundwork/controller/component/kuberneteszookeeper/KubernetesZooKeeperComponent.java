@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -23,11 +24,13 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs ZooKeeper in the Kubernetes cluster, on the hosts with the role. */
 @AutoService(Component.class)
-public final class KubernetesZooKeeperComponent implements KubernetesWorkload, RebootHooks {
+public final class KubernetesZooKeeperComponent
+    implements KubernetesWorkload, RebootHooks, InstalledValues {
   private static final String NAME = KubernetesZooKeeper.NAME;
 
   @Override
@@ -51,6 +54,11 @@ public final class KubernetesZooKeeperComponent implements KubernetesWorkload, R
     return KubernetesZooKeeper.service(inventory)
         .map(service -> List.of(new ManifestFile(NAME + ".yaml", service.manifest())))
         .orElse(List.of());
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return Map.of("namespace", KubernetesZooKeeper.settings(host).namespace());
   }
 
   @Override

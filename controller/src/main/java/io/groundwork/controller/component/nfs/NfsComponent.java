@@ -3,12 +3,14 @@ package io.groundwork.controller.component.nfs;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
@@ -34,7 +36,7 @@ import java.util.function.Function;
  * to every host, so that a host that has lost the role stops exporting.
  */
 @AutoService(Component.class)
-public final class NfsComponent implements Component, StorageProvider {
+public final class NfsComponent implements StorageProvider, InstalledValues {
 
   @Override
   public ComponentSchema schema() {
@@ -90,6 +92,16 @@ public final class NfsComponent implements Component, StorageProvider {
     return WithdrawnExports.exported(planContext.facts(host)).anyMatch(path::equals)
         ? Optional.of(Exports.PATH + " lists it")
         : new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
+  }
+
+  @Override
+  public List<String> installedDirectories(Facts facts) {
+    return WithdrawnExports.exported(facts).distinct().toList();
+  }
+
+  @Override
+  public String directorySettings(List<String> directories) {
+    return "exports: " + directories.stream().map(path -> "{path: " + path + ", …}").toList();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * labels and taints, volumes, keys and tokens.
  */
 @AutoService(Component.class)
-public final class PulsarComponent implements KubernetesWorkload {
+public final class PulsarComponent implements KubernetesWorkload, InstalledValues {
   static final String NAME = "pulsar";
 
   /** No YAML, so that 'kubectl apply -f DIRECTORY' ignores it. */
@@ -110,6 +111,17 @@ public final class PulsarComponent implements KubernetesWorkload {
     return List.of(
         new ManifestFile("pulsar.yaml", new PulsarVolumes(settings, placement.hosts()).manifest()),
         new ManifestFile(VALUES, values, isSecret));
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return Map.of("namespace", settings(host).namespace());
+  }
+
+  @Override
+  public String directorySettings(List<String> directories) {
+    return "directory: "
+        + directories.get(0).replaceFirst("/(zookeeper|journal|ledgers|manager)$", "");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.takeover.TakeoverTarget.Role;
@@ -10,6 +11,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberRecovery;
@@ -32,11 +34,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs ZooKeeper: a standalone server for one member, an ensemble for more. */
 @AutoService(Component.class)
-public final class ZooKeeperComponent implements MemberComponent {
+public final class ZooKeeperComponent implements MemberComponent, InstalledValues {
 
   @Override
   public ComponentSchema schema() {
@@ -123,6 +126,22 @@ public final class ZooKeeperComponent implements MemberComponent {
           RequiredPort.tcp("ZooKeeper's election_port", settings.electionPort()).from(members));
     }
     return openings;
+  }
+
+  @Override
+  public List<String> installedDirectories(Facts facts) {
+    RunningMember member = RunningMember.of(facts);
+    return Stream.of(member.dataDirectory(), member.logDirectory())
+        .flatMap(Stream::ofNullable)
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public String directorySettings(List<String> directories) {
+    return "data_dir: "
+        + directories.get(0)
+        + (directories.size() > 1 ? ", properties: {dataLogDir: " + directories.get(1) + "}" : "");
   }
 
   @Override

@@ -121,6 +121,7 @@ final class GatherFacts {
                 RebootQuery.RECORD,
                 DataEvidence.RECORD,
                 ClusterRecord.EVIDENCE,
+                InstalledHosts.EVIDENCE,
                 InventoryHistory.EVIDENCE));
     if (access == Access.DESCRIBE) {
       paths.add(Facts.INODES);

@@ -1,6 +1,6 @@
 package io.groundwork.controller.engine.review;
 
-import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
@@ -15,6 +15,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,14 +37,16 @@ public final class ChangeReview {
   private final RunContext context;
   private final ChangingCommand command;
   private final ClusterRecords records;
-  private final DataRecords dataRecords;
   private final DataReview dataReview;
-  private final Set<String> identified = new HashSet<>();
+  private final UnlistedHosts unlisted;
+  private final Map<String, Facts> identified = new HashMap<>();
   private final Set<Finding> warned = new HashSet<>();
   private final Set<String> losses = new LinkedHashSet<>();
   private final Set<String> outages = new LinkedHashSet<>();
   private @Nullable IntendedChange passed;
   private @Nullable OlderInventory older;
+  private @Nullable RunRecords runRecords;
+  private Target target;
 
   public ChangeReview(RunContext context, ChangingCommand command) {
     this(context, command, null, DataDecisions.NONE);
@@ -60,8 +63,15 @@ public final class ChangeReview {
     this.context = context;
     this.command = command;
     this.records = new ClusterRecords(context, formerName);
-    this.dataRecords = new DataRecords(context);
     this.dataReview = new DataReview(context, decisions);
+    this.unlisted = new UnlistedHosts(context, command);
+    this.target = new Target(context.changeableHosts(), context.selectedComponents(), false);
+  }
+
+  /** Names what the command acts on, if that is not all that the run may change. */
+  public ChangeReview actingOn(Target target) {
+    this.target = target;
+    return this;
   }
 
   /**
@@ -71,7 +81,8 @@ public final class ChangeReview {
    * @throws RunAbortedException if they are not; the findings have been reported
    */
   public void identify(PlanContext hosts) {
-    if (identified.addAll(hosts.facts().keySet())) {
+    if (!identified.keySet().containsAll(hosts.facts().keySet())) {
+      identified.putAll(hosts.facts());
       try {
         stopAtError(Round.IDENTITY, hosts);
       } catch (RunAbortedException e) {
@@ -169,6 +180,7 @@ public final class ChangeReview {
     List<String> sentences = new ArrayList<>(records.question());
     OlderInventory history = Objects.requireNonNull(older);
     sentences.addAll(history.question());
+    sentences.addAll(unlisted.question());
     sentences.addAll(losses);
     sentences.addAll(outages);
     sentences.addAll(question);
@@ -177,39 +189,36 @@ public final class ChangeReview {
     }
     context.cancellation().throwIfCancelled();
     context.sessionPool().allowChanges();
-    if (command == ChangingCommand.HAND_BACK && change.removal() != null) {
-      // The former installation may use the same unit, with other directories.
-      records.apply(List.of(dataRecords.release(change.removal(), false)));
-    }
-    if (command.appliesInventory()) {
-      List<Map<String, Resource>> further =
-          new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
-      further.add(history.records(change.plan()));
-      further.add(dataRecords.begin(change.plan(), dataReview.accepted()));
-      records.write(change.plan(), further);
-    }
+    records().begin(change, history, dataReview.accepted());
   }
 
   /** Lets the hosts forget data directories whose loss the command has had accepted. */
   public void forgetData(List<GoneDirectory> lost) {
-    records.apply(List.of(dataRecords.forget(lost)));
+    records().forgetData(lost);
   }
 
   /** Records the data directories that the change has created, once it has been carried out. */
   public void recordData() {
-    records.apply(List.of(dataRecords.pending()));
+    records().recordData();
   }
 
   /** Updates the hosts' records of their cluster, once the removal has been carried out. */
   public void recordRemoval() {
-    IntendedChange change = requirePassed();
-    IntendedChange.Removal removal = change.removal();
-    if (removal != null) {
-      if (command != ChangingCommand.HAND_BACK) {
-        records.apply(List.of(dataRecords.release(removal, !change.deletesData())));
-      }
-      records.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);
+    records().release(requirePassed());
+  }
+
+  private RunRecords records() {
+    if (runRecords == null) {
+      runRecords =
+          new RunRecords(
+              context,
+              command,
+              target,
+              records,
+              new DataRecords(context),
+              new HostRecords(context, command, identified));
     }
+    return runRecords;
   }
 
   private void stopAtError(Round round, PlanContext hosts) {
@@ -247,6 +256,9 @@ public final class ChangeReview {
     return switch (check) {
       case MACHINE -> new MachineIdentity(own).check(hosts);
       case CLUSTER -> records.check(hosts);
+      case INSTALLED ->
+          new InstalledCheck(context, command, target, identified)
+              .findings(unlisted).stream().filter(warned::add).toList();
       case TAKEOVER_BEGUN ->
           PendingTakeovers.hasBegun(hosts) ? List.of() : PendingTakeovers.refusals(hosts);
       case TAKEOVER_FINISHED ->

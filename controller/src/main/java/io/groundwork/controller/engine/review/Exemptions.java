@@ -103,6 +103,14 @@ public final class Exemptions {
               List.of(ReviewCheck.DEPENDANTS),
               "it takes no host and no storage out of service"),
           new Exemption(
+              List.of(INSTALL, RESTART, START, STOP, REBOOT, REBALANCE, RESTART_CONNECTOR),
+              List.of(ReviewCheck.INSTALLED),
+              "it uninstalls and replaces nothing; other checks judge the edits that it applies"),
+          new Exemption(
+              List.of(REMOVE_TOPIC, FAILOVER),
+              List.of(ReviewCheck.INSTALLED),
+              "it changes no host, and reads from Kafka what it acts on and who owns that"),
+          new Exemption(
               List.of(RESTART, START, REBOOT),
               List.of(EDITS, MEMBERS, STAGES, NEEDED_COMPONENTS, CONDITIONS),
               "it applies no edit, and is refused if a service's files have one"),

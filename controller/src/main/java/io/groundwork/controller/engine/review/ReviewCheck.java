@@ -6,6 +6,8 @@ public enum ReviewCheck {
   MACHINE(Round.IDENTITY),
   /** The machine belongs to the inventory's cluster. */
   CLUSTER(Round.IDENTITY),
+  /** What cannot be undone acts on the hosts, roles, ids and directories that are installed. */
+  INSTALLED(Round.IDENTITY),
   /** No adopted cluster is still run by its former installation alone. */
   TAKEOVER_BEGUN(Round.IDENTITY),
   /** No take-over has stopped halfway. */

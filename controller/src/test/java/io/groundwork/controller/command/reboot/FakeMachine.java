@@ -13,6 +13,7 @@ import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class FakeMachine {
 
   private void applied(Resource resource) {
     if (resource.id().endsWith(ClusterRecord.PATH)
+        || resource.id().endsWith(InstalledHosts.PATH)
         || resource.id().endsWith(InventoryHistory.PATH)) {
       return;
     }

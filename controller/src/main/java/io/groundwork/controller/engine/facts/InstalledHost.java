@@ -1,0 +1,149 @@
+package io.groundwork.controller.engine.facts;
+
+import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.engine.facts.ClusterRecord.ID;
+import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
+import static io.groundwork.controller.engine.facts.ClusterRecord.PORTS;
+
+import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What was installed on one host.
+ *
+ * @param roles sorted
+ * @param marks as in a {@link ClusterRecord}, and {@code COMPONENT.SETTING} for each of {@link
+ *     InstalledValues#listedSettings}
+ */
+public record InstalledHost(
+    String name, String address, List<String> roles, Map<String, List<String>> marks) {
+
+  /** Returns what the inventory would install on a host. */
+  public static InstalledHost listed(RunContext context, PlanContext hosts, Host host) {
+    Map<String, List<String>> marks = ClusterRecord.marksOf(context, hosts, host.name());
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (name, component) -> {
+              if (host.has(name)) {
+                marks.put(
+                    key(name, DIRECTORIES),
+                    component.requirements(hosts.inventory(), host).dataDirectories());
+              }
+              if (host.has(name) && component instanceof InstalledValues values) {
+                values
+                    .listedSettings(host)
+                    .forEach((setting, value) -> marks.put(key(name, setting), List.of(value)));
+              }
+            });
+    marks.values().removeIf(List::isEmpty);
+    return new InstalledHost(
+        host.name(), host.address(), host.roles().stream().sorted().toList(), marks);
+  }
+
+  /** Returns a host of which nothing is known but its name and address. */
+  public static InstalledHost blank(String name, String address) {
+    return new InstalledHost(name, address, List.of(), Map.of());
+  }
+
+  /** Returns the host with these marks in place of its own of the same keys. */
+  public InstalledHost withMarks(Map<String, List<String>> others) {
+    Map<String, List<String>> all = new TreeMap<>(marks);
+    all.putAll(others);
+    return new InstalledHost(name, address, roles, all);
+  }
+
+  public boolean isBlank() {
+    return roles.isEmpty() && marks.isEmpty();
+  }
+
+  /** Checks whether a component is installed. Data that it has left do not count. */
+  public boolean has(String component) {
+    return roles.contains(component)
+        || marks.keySet().stream()
+            .anyMatch(key -> component(key).equals(component) && !key.endsWith("." + KEPT));
+  }
+
+  /** Returns the values of one kind, such as {@value ClusterRecord#DIRECTORIES}. */
+  public List<String> values(String component, String kind) {
+    return marks.getOrDefault(key(component, kind), List.of());
+  }
+
+  /** Returns a component's id and further settings, by their name in the inventory. */
+  public Map<String, String> settings(String component) {
+    Map<String, String> settings = new TreeMap<>();
+    marks.forEach(
+        (key, values) -> {
+          if (component(key).equals(component)) {
+            settings.put(key.substring(component.length() + 1), String.join(", ", values));
+          }
+        });
+    settings.keySet().removeAll(Set.of(PORTS, DIRECTORIES, KEPT));
+    return settings;
+  }
+
+  /** Returns the first TCP port of each range on which its components listen. */
+  public Stream<Integer> ports() {
+    return marks.entrySet().stream()
+        .filter(each -> each.getKey().endsWith("." + PORTS))
+        .flatMap(each -> each.getValue().stream())
+        .filter(port -> port.matches("[0-9]{1,5}(-[0-9]+)?/tcp"))
+        .map(port -> Integer.valueOf(port.split("[-/]", 2)[0]));
+  }
+
+  /** Returns the host after these components were installed as the other one has them. */
+  public InstalledHost with(InstalledHost other, Set<String> components) {
+    InstalledHost rest = without(components, false);
+    Set<String> allRoles = new TreeSet<>(rest.roles);
+    other.roles.stream().filter(components::contains).forEach(allRoles::add);
+    Map<String, List<String>> allMarks = new TreeMap<>(other.marks);
+    allMarks.keySet().removeIf(key -> !components.contains(component(key)));
+    allMarks.putAll(rest.marks);
+    return new InstalledHost(other.name, other.address, List.copyOf(allRoles), allMarks);
+  }
+
+  /** Returns the host after these components were uninstalled. */
+  public InstalledHost without(Set<String> components, boolean keepsData) {
+    Map<String, List<String>> rest = new TreeMap<>();
+    marks.forEach(
+        (key, values) -> {
+          if (!components.contains(component(key))) {
+            rest.put(key, values);
+          } else if (keepsData && (key.endsWith("." + DIRECTORIES) || key.endsWith("." + KEPT))) {
+            rest.put(key(component(key), KEPT), values);
+          }
+        });
+    return new InstalledHost(
+        name, address, roles.stream().filter(role -> !components.contains(role)).toList(), rest);
+  }
+
+  /** Returns its entry below {@code hosts} in an inventory, as far as it is known. */
+  public String inventoryLine() {
+    List<String> parts = new ArrayList<>(List.of("address: " + address));
+    if (!roles.isEmpty()) {
+      parts.add("roles: " + roles);
+    }
+    for (String role : roles) {
+      values(role, ID).forEach(id -> parts.add(role + ": {id: " + id + "}"));
+    }
+    return name + ": {" + String.join(", ", parts) + "}";
+  }
+
+  private static String key(String component, String kind) {
+    return component + "." + kind;
+  }
+
+  private static String component(String key) {
+    return key.substring(0, Math.max(0, key.lastIndexOf('.')));
+  }
+}

@@ -1,0 +1,164 @@
+package io.groundwork.controller.engine.facts;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.PropertiesFormat;
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of all hosts of a cluster, of which every host has a copy. It still describes a host
+ * that is lost or reinstalled, or that the inventory lacks. It is no resource: a host without it
+ * has no drift, and no service reads it.
+ *
+ * @param serial rises with each change; 0 on a host that has left, and lists only the data it kept
+ * @param hosts sorted by name
+ */
+public record InstalledHosts(StoredFormat format, long serial, List<InstalledHost> hosts) {
+  public static final String PATH = "/var/lib/groundwork/hosts";
+
+  /** Requests all lines, which may be too long for plain evidence. */
+  public static final String EVIDENCE = PATH + "#";
+
+  /** The record of a cluster that has none. */
+  public static final InstalledHosts NONE = new InstalledHosts(0, List.of());
+
+  private static final String ADDRESS = "address";
+  private static final String ROLES = "roles";
+
+  public InstalledHosts {
+    hosts = hosts.stream().sorted(Comparator.comparing(InstalledHost::name)).toList();
+  }
+
+  public InstalledHosts(long serial, List<InstalledHost> hosts) {
+    this(new StoredFormat(1), serial, hosts);
+  }
+
+  /** Returns the copy in a host's facts; null if it has none. A damaged one has no known format. */
+  public static @Nullable InstalledHosts of(Facts facts) {
+    FileFact file = facts.files().get(EVIDENCE);
+    if (file == null) {
+      return null;
+    }
+    Map<String, String> lines = StartedProperties.parse(file.content());
+    String serial = lines.getOrDefault("serial", "");
+    if (!serial.matches("[0-9]{1,18}")) {
+      return new InstalledHosts(StoredFormat.parse(""), 0, List.of());
+    }
+    Map<String, Map<String, List<String>>> byHost = new TreeMap<>();
+    lines.forEach(
+        (key, value) -> {
+          String[] parts = key.split("/", 2);
+          if (parts.length == 2) {
+            byHost
+                .computeIfAbsent(parts[0], host -> new TreeMap<>())
+                .put(parts[1], value.isEmpty() ? List.of() : List.of(value.split("\t", -1)));
+          }
+        });
+    List<InstalledHost> hosts = new ArrayList<>();
+    byHost.forEach(
+        (name, marks) -> {
+          String address = String.join("", marks.getOrDefault(ADDRESS, List.of()));
+          List<String> roles = marks.getOrDefault(ROLES, List.of());
+          marks.remove(ADDRESS);
+          marks.remove(ROLES);
+          hosts.add(new InstalledHost(name, address, roles, marks));
+        });
+    return new InstalledHosts(
+        StoredFormat.parse(lines.getOrDefault("format", "")), Long.parseLong(serial), hosts);
+  }
+
+  /**
+   * Joins the copies of the hosts that were reached. The one with the highest serial counts, but
+   * each host knows itself best: {@code --limit} changes no copy on other hosts.
+   */
+  public static InstalledHosts join(Inventory inventory, Map<String, Facts> facts) {
+    Map<Host, InstalledHosts> copies = new TreeMap<>(Comparator.comparing(Host::name));
+    for (Host host : inventory.hosts().values()) {
+      InstalledHosts copy = of(facts.getOrDefault(host.name(), Facts.NONE));
+      if (copy != null && !copy.format.isNewer()) {
+        copies.put(host, copy);
+      }
+    }
+    InstalledHosts newest =
+        copies.values().stream()
+            .filter(copy -> copy.serial > 0)
+            .max(Comparator.comparingLong(InstalledHosts::serial))
+            .orElse(NONE);
+    List<InstalledHost> hosts = new ArrayList<>(newest.hosts);
+    copies.forEach(
+        (host, copy) ->
+            copy.find(inventory, host)
+                .ifPresent(
+                    own -> {
+                      newest.find(inventory, host).ifPresent(hosts::remove);
+                      hosts.add(own);
+                    }));
+    return new InstalledHosts(newest.serial, hosts);
+  }
+
+  /** Finds the machine of a listed host: by its address, or by its name if that has changed. */
+  public Optional<InstalledHost> find(Inventory inventory, Host host) {
+    return hosts.stream()
+        .filter(each -> each.address().equals(host.address()))
+        .max(Comparator.comparing(each -> each.name().equals(host.name())))
+        .or(
+            () ->
+                hosts.stream()
+                    .filter(each -> each.name().equals(host.name()))
+                    .filter(
+                        each ->
+                            inventory.hosts().values().stream()
+                                .noneMatch(other -> other.address().equals(each.address())))
+                    .findFirst());
+  }
+
+  /** Returns the hosts that the inventory has under neither their address nor their name. */
+  public List<InstalledHost> unlisted(Inventory inventory) {
+    List<InstalledHost> unlisted = new ArrayList<>(hosts);
+    inventory.hosts().values().forEach(host -> find(inventory, host).ifPresent(unlisted::remove));
+    return unlisted;
+  }
+
+  /** Returns the record with a host in place of what it had of that machine. */
+  public InstalledHosts with(Inventory inventory, Host listed, InstalledHost host) {
+    InstalledHost old = find(inventory, listed).orElse(host);
+    return new InstalledHosts(
+        serial,
+        Stream.concat(
+                hosts.stream().filter(each -> !each.equals(old)),
+                Stream.of(host).filter(each -> !each.isBlank()))
+            .toList());
+  }
+
+  /** Returns the file with this record. */
+  public File file() {
+    Map<String, String> lines = new TreeMap<>();
+    for (InstalledHost host : hosts) {
+      // Two have one name if --limit installs a host that has taken another one's name.
+      if (lines.putIfAbsent(host.name() + "/" + ADDRESS, host.address()) != null) {
+        continue;
+      }
+      lines.put(host.name() + "/" + ROLES, String.join("\t", host.roles()));
+      host.marks()
+          .forEach((key, values) -> lines.put(host.name() + "/" + key, String.join("\t", values)));
+    }
+    String text =
+        "# Written by Groundwork: what is installed on the hosts of this cluster.\nformat=1\nserial="
+            + serial
+            + "\n"
+            + String.join("\n", PropertiesFormat.lines(lines));
+    return new File(PATH, text.stripTrailing() + "\n", "root", "root", "0600", false);
+  }
+}

@@ -1,0 +1,137 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the hosts' copies of {@link InstalledHosts} up to date during one run. */
+final class HostRecords {
+  private final RunContext context;
+  private final ChangingCommand command;
+  private final Inventory inventory;
+  private final Map<String, Facts> facts;
+
+  /** What each host has now. */
+  private final Map<String, @Nullable InstalledHosts> copies = new HashMap<>();
+
+  private InstalledHosts record;
+
+  /**
+   * @param facts of all hosts that were reached
+   */
+  HostRecords(RunContext context, ChangingCommand command, Map<String, Facts> facts) {
+    this.context = context;
+    this.command = command;
+    this.inventory = context.runInputs().inventory();
+    this.facts = facts;
+    this.record = InstalledHosts.join(inventory, facts);
+    facts.forEach((host, own) -> copies.put(host, InstalledHosts.of(own)));
+  }
+
+  /**
+   * Returns the files that record a plan before it is applied, by host. Only a complete install
+   * forgets the hosts that the inventory lacks: its review has found that no cluster needs them.
+   *
+   * @param target stays as it is recorded until its removal is complete
+   */
+  Map<String, Resource> installing(ClusterPlan plan, Target target) {
+    Set<String> leaving = command == ChangingCommand.REMOVE_HOST ? target.hosts() : Set.of();
+    PlanContext hosts = plan.planContext();
+    Set<String> planned = plan.itemsByHost().keySet();
+    InstalledHosts next = record;
+    for (Host host : hosts.inventory().hosts().values()) {
+      boolean isPlanned = planned.contains(host.name());
+      InstalledHost old = record.find(inventory, host).orElse(null);
+      ClusterRecord own = ClusterRecord.of(hosts.facts().getOrDefault(host.name(), Facts.NONE));
+      if (!leaving.contains(host.name()) && (isPlanned || (old == null && own != null))) {
+        InstalledHost listed = InstalledHost.listed(context, hosts, host);
+        if (old == null) {
+          old = own == null ? listed : listed.withMarks(own.marks());
+        }
+        next =
+            next.with(
+                inventory, host, isPlanned ? old.with(listed, context.selectedComponents()) : old);
+      }
+    }
+    if (command == ChangingCommand.INSTALL && isComplete()) {
+      List<InstalledHost> listed = new ArrayList<>(next.hosts());
+      listed.removeAll(next.unlisted(inventory));
+      next = new InstalledHosts(next.serial(), listed);
+    }
+    advance(next);
+    Map<String, Resource> files = new TreeMap<>();
+    planned.forEach(host -> put(files, host, record));
+    return files;
+  }
+
+  private boolean isComplete() {
+    return context.changeableHosts().containsAll(inventory.hosts().keySet())
+        && context.selectedComponents().containsAll(context.runInputs().components().keySet());
+  }
+
+  /**
+   * Returns the files that record a finished removal, by host. A host without a role has left the
+   * cluster: the others forget it, and it remembers only the data that it has kept.
+   */
+  Map<String, Resource> removed(Target target) {
+    boolean keepsData = !target.deletesData() && command != ChangingCommand.HAND_BACK;
+    Map<String, Resource> files = new TreeMap<>();
+    InstalledHosts next = record;
+    List<String> staying = new ArrayList<>(facts.keySet());
+    staying.retainAll(context.changeableHosts());
+    for (Host host : inventory.hosts().values()) {
+      boolean isReached = facts.containsKey(host.name());
+      if (!target.hosts().contains(host.name())
+          || !(isReached || command == ChangingCommand.REMOVE_DEAD_HOST)) {
+        continue;
+      }
+      InstalledHost blank = InstalledHost.blank(host.name(), host.address());
+      InstalledHost rest =
+          record.find(inventory, host).orElse(blank).without(target.components(), keepsData);
+      boolean stays = isReached && !rest.roles().isEmpty();
+      next = next.with(inventory, host, stays ? rest : blank);
+      if (!stays && staying.remove(host.name())) {
+        put(files, host.name(), new InstalledHosts(0, rest.isBlank() ? List.of() : List.of(rest)));
+      }
+    }
+    advance(next);
+    staying.forEach(host -> put(files, host, record));
+    return files;
+  }
+
+  private void advance(InstalledHosts next) {
+    if (record.serial() == 0 || !next.equals(record) || !copies.containsValue(record)) {
+      record = new InstalledHosts(record.serial() + 1, next.hosts());
+    }
+  }
+
+  /** A copy in a newer format stays as it is. */
+  private void put(Map<String, Resource> files, String host, InstalledHosts wanted) {
+    InstalledHosts copy = copies.get(host);
+    if (wanted.equals(copy) || (copy != null && copy.format().isNewer())) {
+      return;
+    }
+    if (!wanted.hosts().isEmpty()) {
+      files.put(host, wanted.file());
+      copies.put(host, wanted);
+    } else if (copy != null) {
+      files.put(host, new File.Reverted(InstalledHosts.PATH, copy.file().content()));
+      copies.remove(host);
+    }
+  }
+}

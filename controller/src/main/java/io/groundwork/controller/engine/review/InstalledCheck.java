@@ -1,0 +1,278 @@
+package io.groundwork.controller.engine.review;
+
+import static io.groundwork.controller.engine.review.ChangingCommand.HAND_BACK;
+import static io.groundwork.controller.engine.review.ChangingCommand.REBUILD;
+import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_CONNECTOR;
+import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_DEAD_HOST;
+import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_MIRROR;
+import static io.groundwork.controller.engine.review.ChangingCommand.RESET;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Compares the inventory with what is installed, for the commands that cannot be undone. Only a
+ * difference that changes what the command does to its {@link Target} is refused.
+ *
+ * <p>What a service was last started with counts most, then the host's own {@link ClusterRecord},
+ * then {@link InstalledHosts}. The last also describes hosts that are lost or not listed.
+ */
+final class InstalledCheck {
+  static final String CHECK = "installed";
+
+  private final RunContext context;
+  private final ChangingCommand command;
+  private final Target target;
+  private final Inventory inventory;
+  private final PlanContext hosts;
+  private final InstalledHosts record;
+  private final Findings findings = new Findings();
+
+  /**
+   * @param facts of the hosts that were reached
+   */
+  InstalledCheck(
+      RunContext context, ChangingCommand command, Target target, Map<String, Facts> facts) {
+    this.context = context;
+    this.command = command;
+    this.target = target;
+    this.inventory = context.runInputs().inventory();
+    Set<String> absent = new TreeSet<>(inventory.hosts().keySet());
+    absent.removeAll(facts.keySet());
+    this.hosts = new PlanContext(inventory, Map.copyOf(facts), Map.of(), absent);
+    this.record = InstalledHosts.join(inventory, facts);
+  }
+
+  List<Finding> findings(UnlistedHosts unlisted) {
+    unlisted.of(hosts, record).stream()
+        .filter(this::concerns)
+        .forEach(host -> findings.add(unlisted.missing(hosts, host)));
+    for (Host host : inventory.hosts().values()) {
+      HostCheck check = new HostCheck(findings, host.name(), CHECK);
+      InstalledHosts copy = InstalledHosts.of(hosts.facts(host));
+      if (copy != null && copy.format().isNewer()) {
+        check.error(
+            InstalledHosts.PATH + " cannot be read",
+            copy.format().refusal(),
+            "Use the version that wrote it. If it is damaged, delete it: install writes it again.");
+        continue;
+      }
+      InstalledHost installed = installed(host);
+      checkRoles(check, host, installed);
+      if (target.hosts().contains(host.name()) && !isInCluster()) {
+        InstalledHost listed = InstalledHost.listed(context, hosts, host);
+        checkName(check, host, installed);
+        if (!installed.address().equals(host.address())
+            && (command == REMOVE_DEAD_HOST || command == REBUILD)) {
+          findings.add(unlisted.moved(hosts, installed, host));
+        }
+        for (Component component : components(host)) {
+          checkSettings(check, host, component, installed, listed);
+        }
+        if (!hosts.isUnreachable(host) && isOwn(host)) {
+          new InstalledDirectories(context, command, target, host, hosts.facts(host), record)
+              .check(check, components(host), installed, listed);
+        }
+      }
+    }
+    return findings.all();
+  }
+
+  private InstalledHost installed(Host host) {
+    InstalledHost recorded =
+        record.find(inventory, host).orElse(InstalledHost.blank(host.name(), host.address()));
+    ClusterRecord own = ClusterRecord.of(hosts.facts(host));
+    return own == null ? recorded : recorded.withMarks(own.marks());
+  }
+
+  /** The check of the cluster's name has judged the directories that another name has recorded. */
+  private boolean isOwn(Host host) {
+    ClusterRecord own = ClusterRecord.of(hosts.facts(host));
+    return own == null || own.name().equals(inventory.cluster());
+  }
+
+  private List<Component> components(Host host) {
+    return context.runInputs().components().values().stream()
+        .filter(component -> host.has(component.schema().name()))
+        .toList();
+  }
+
+  private boolean isReset() {
+    return command == RESET || command == HAND_BACK;
+  }
+
+  /** Checks whether the command deletes something in a cluster, and leaves its members alone. */
+  private boolean isInCluster() {
+    return command == REMOVE_CONNECTOR || command == REMOVE_MIRROR;
+  }
+
+  private boolean isLimited() {
+    return !target.hosts().containsAll(inventory.hosts().keySet());
+  }
+
+  /** Without a record, the roles of a host are not known: it may be a member. */
+  private boolean concerns(InstalledHost unlisted) {
+    return unlisted.roles().isEmpty()
+        ? unlisted.isBlank()
+        : unlisted.roles().stream().anyMatch(role -> concerns(role, !isLimited()));
+  }
+
+  /**
+   * Checks whether the command would do something else if the inventory had a role.
+   *
+   * @param isOnTarget whether the command acts on the host that has the role
+   */
+  private boolean concerns(String role, boolean isOnTarget) {
+    Component component = context.runInputs().components().get(role);
+    if (component == null || isInCluster()) {
+      return target.components().contains(role);
+    }
+    boolean isTouched =
+        !isReset()
+            || target.components().contains(role)
+            || !Collections.disjoint(component.schema().needs(), target.components());
+    return (isOnTarget && isTouched)
+        || clusters().contains(ClusteredComponent.clusterOf(component, inventory));
+  }
+
+  /** Returns the clusters that lose a member, or get one back. */
+  private Set<String> clusters() {
+    Set<String> clusters = new HashSet<>();
+    for (Host host : inventory.hosts().values()) {
+      for (Component component :
+          target.hosts().contains(host.name()) ? components(host) : List.<Component>of()) {
+        String cluster = ClusteredComponent.clusterOf(component, inventory);
+        if (cluster != null && target.components().contains(component.schema().name())) {
+          clusters.add(cluster);
+        }
+      }
+    }
+    return clusters;
+  }
+
+  private void checkRoles(HostCheck check, Host host, InstalledHost installed) {
+    Set<String> missing = new TreeSet<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (name, component) -> {
+              boolean isListed =
+                  component.schema().isOnEveryHost() ? host.roles().contains(name) : host.has(name);
+              if (!isListed
+                  && (installed.has(name) || runs(hosts.facts(host), name))
+                  && concerns(name, target.hosts().contains(host.name()))) {
+                missing.add(name);
+              }
+            });
+    if (!missing.isEmpty()) {
+      Set<String> roles = new TreeSet<>(host.roles());
+      roles.addAll(missing);
+      InstalledHost whole =
+          new InstalledHost(host.name(), host.address(), List.copyOf(roles), installed.marks());
+      check.error(
+          "it has the role " + String.join(", ", missing) + ", which the inventory lacks",
+          "the command would act as if that were not installed",
+          "Restore this below hosts, with the role's other settings: " + whole.inventoryLine());
+    }
+  }
+
+  /** An install without the role takes it out of the records, but does not stop its service. */
+  private static boolean runs(Facts facts, String component) {
+    String unit = component + ".service";
+    return facts.files().containsKey(ServiceStartRecord.path(unit))
+        && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit));
+  }
+
+  /** Keys are locked out, and nodes of Kubernetes deleted, by the name of their host. */
+  private void checkName(HostCheck check, Host host, InstalledHost installed) {
+    if (!installed.name().equals(host.name())
+        && !installed.roles().isEmpty()
+        && (!isReset() || isLimited())) {
+      check.error(
+          "the machine at " + host.address() + " was installed as " + installed.name(),
+          "its clusters know it by that name, and the command may be meant for another machine",
+          "Restore this below hosts: " + installed.inventoryLine());
+    }
+  }
+
+  private void checkSettings(
+      HostCheck check,
+      Host host,
+      Component component,
+      InstalledHost installed,
+      InstalledHost listed) {
+    String name = component.schema().name();
+    if (!target.components().contains(name)) {
+      return;
+    }
+    Facts facts = hosts.facts(host);
+    Map<String, String> settings = new TreeMap<>(installed.settings(name));
+    if (component instanceof InstalledValues values) {
+      settings.putAll(values.installedSettings(facts));
+    }
+    if (isReset()) {
+      settings.remove(ClusterRecord.ID); // A reset tells no cluster that a member leaves.
+    }
+    settings.forEach(
+        (setting, value) -> {
+          // An id may be left out of the inventory, because the cluster knows it.
+          String other = listed.settings(name).getOrDefault(setting, value);
+          if (!Objects.equals(value, other)) {
+            check.error(
+                name
+                    + " is installed with "
+                    + setting
+                    + " "
+                    + value
+                    + ", the inventory has "
+                    + other,
+                "the command would act on something else than what is installed",
+                "Restore this for "
+                    + host.name()
+                    + ": "
+                    + name
+                    + ": {"
+                    + setting
+                    + ": "
+                    + value
+                    + "}");
+          }
+        });
+    FileFact takeovers = facts.files().get(FormerMember.RECORDS);
+    // With deleted data, the plan of the reset refuses the same.
+    if (takeovers != null
+        && !target.deletesData()
+        && command != REBUILD
+        && takeovers.entries().contains(name + ".service")
+        && component.requirements(inventory, host).takeovers().isEmpty()) {
+      check.error(
+          name + " was taken over here, but the inventory does not say so",
+          "the command would neither hand it back nor spare the former installation",
+          "Put 'adopted: true' back into the inventory.");
+    }
+  }
+}

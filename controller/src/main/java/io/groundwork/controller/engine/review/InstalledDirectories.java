@@ -1,0 +1,142 @@
+package io.groundwork.controller.engine.review;
+
+import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Compares the data directories that the inventory gives a host with the installed ones. Data that
+ * the inventory lacks would be overlooked, and a directory that only the inventory has would be
+ * deleted with whatever it holds. An empty directory makes no difference, so a dead disk may be
+ * left out.
+ */
+record InstalledDirectories(
+    RunContext context,
+    ChangingCommand command,
+    Target target,
+    Host host,
+    Facts facts,
+    InstalledHosts record) {
+
+  void check(
+      HostCheck check, List<Component> components, InstalledHost installed, InstalledHost listed) {
+    for (Component component : components) {
+      String name = component.schema().name();
+      // A removal also looks at the data that stay, because they may lie within those that go.
+      if (target.components().contains(name)
+          || (command == ChangingCommand.REMOVE_HOST && target.deletesData())) {
+        check(check, component, installed, listed.values(name, DIRECTORIES));
+      }
+    }
+  }
+
+  private void check(
+      HostCheck check, Component component, InstalledHost installed, List<String> listed) {
+    String name = component.schema().name();
+    List<String> used =
+        component instanceof InstalledValues values
+            ? values.installedDirectories(facts)
+            : List.of();
+    List<String> recorded =
+        Stream.of(DIRECTORIES, KEPT)
+            .flatMap(kind -> installed.values(name, kind).stream())
+            .distinct()
+            .toList();
+    List<String> own = used.isEmpty() ? recorded : used;
+    // Version 1.2.0 has recorded only the directory above Pulsar's.
+    List<String> missing =
+        own.stream()
+            .filter(path -> !listed.contains(path))
+            .filter(path -> !used.isEmpty() || listed.stream().noneMatch(each -> isIn(each, path)))
+            .toList();
+    boolean deletes = target.deletesData() && target.components().contains(name);
+    List<String> foreign =
+        listed.stream()
+            .filter(path -> deletes && (!own.isEmpty() || isKnownAbsent(component, installed)))
+            .filter(path -> !used.contains(path) && recorded.stream().noneMatch(r -> isIn(path, r)))
+            .toList();
+    if (missing.isEmpty() && foreign.isEmpty()) {
+      return;
+    }
+    Map<String, FileFact> files =
+        context
+            .sessionPool()
+            .session(host.name())
+            .gatherFacts(Stream.concat(missing.stream(), foreign.stream()).toList())
+            .files();
+    String overlooked = withContent(missing, files);
+    String others = withContent(foreign, files);
+    if (!others.isEmpty()) {
+      check.error(
+          "--delete-data would delete " + others + ", which " + name + " has not used here",
+          "it holds files that are not this cluster's",
+          own.isEmpty()
+              ? "Take " + name + " from this host in the inventory: it is not installed here."
+              : restore(component, own));
+    } else if (!overlooked.isEmpty()) {
+      check.error(
+          name + " has data in " + overlooked + ", which the inventory lacks",
+          "the command would act as if these data did not exist",
+          restore(component, own));
+    } else if (command == ChangingCommand.REBUILD) {
+      check.warning(
+          name
+              + " was installed with "
+              + String.join(", ", missing)
+              + ", which the inventory lacks",
+          "it is rebuilt in the inventory's directories, which may be on another disk",
+          "If that is not intended: " + restore(component, own));
+    }
+  }
+
+  /** Checks whether the records would name the component's directories if the host had any. */
+  private boolean isKnownAbsent(Component component, InstalledHost installed) {
+    return record.serial() > 0
+        || InstalledHosts.of(facts) != null
+        || (ClusterRecord.of(facts) != null
+            && !component.schema().isOnEveryHost()
+            && !installed.has(component.schema().name()));
+  }
+
+  private String restore(Component component, List<String> directories) {
+    String name = component.schema().name();
+    return "Restore this for "
+        + host.name()
+        + ": "
+        + (component instanceof InstalledValues values
+            ? name + ": {" + values.directorySettings(directories) + "}"
+            : "the directories " + String.join(", ", directories) + " of " + name);
+  }
+
+  private static String withContent(List<String> paths, Map<String, FileFact> files) {
+    return String.join(
+        ", ",
+        paths.stream()
+            .filter(
+                path -> {
+                  FileFact file = files.get(path);
+                  return file != null
+                      && (file.type().equals("link")
+                          || !Set.of("lost+found").containsAll(file.entries()));
+                })
+            .toList());
+  }
+
+  private static boolean isIn(String path, String directory) {
+    return (path + "/").startsWith(directory + "/");
+  }
+}

@@ -1,0 +1,58 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the records that the review reads, at the moments of a run when they change. */
+record RunRecords(
+    RunContext context,
+    ChangingCommand command,
+    Target target,
+    ClusterRecords cluster,
+    DataRecords data,
+    HostRecords hosts) {
+
+  /**
+   * Records a change that is about to begin.
+   *
+   * @param accepted the data directories whose loss the user has accepted
+   */
+  void begin(IntendedChange change, OlderInventory history, List<GoneDirectory> accepted) {
+    if (command == ChangingCommand.HAND_BACK && change.removal() != null) {
+      // The former installation may use the same unit, with other directories.
+      cluster.apply(List.of(data.release(change.removal(), false)));
+    }
+    if (command.appliesInventory()) {
+      List<Map<String, Resource>> further =
+          new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
+      further.add(history.records(change.plan()));
+      further.add(data.begin(change.plan(), accepted));
+      further.add(hosts.installing(change.plan(), target));
+      cluster.write(change.plan(), further);
+    }
+  }
+
+  void forgetData(List<GoneDirectory> lost) {
+    cluster.apply(List.of(data.forget(lost)));
+  }
+
+  void recordData() {
+    cluster.apply(List.of(data.pending()));
+  }
+
+  /** Records a removal that has been carried out. */
+  void release(IntendedChange change) {
+    IntendedChange.Removal removal = change.removal();
+    if (removal != null) {
+      if (command != ChangingCommand.HAND_BACK) {
+        cluster.apply(List.of(data.release(removal, !change.deletesData())));
+      }
+      cluster.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);
+    }
+    cluster.apply(List.of(hosts.removed(target)));
+  }
+}
