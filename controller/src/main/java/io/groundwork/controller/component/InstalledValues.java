@@ -26,6 +26,11 @@ public interface InstalledValues extends Component {
     return Map.of();
   }
 
+  /** Checks whether a reset depends on one of them, and not only a removal or a rebuild. */
+  default boolean decidesReset(String setting) {
+    return true;
+  }
+
   /** Returns those of them that the host's files show, and {@code id} if they show that. */
   default Map<String, String> installedSettings(Facts facts) {
     return Map.of();

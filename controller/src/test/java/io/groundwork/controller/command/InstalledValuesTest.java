@@ -20,6 +20,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -28,6 +29,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -161,7 +163,16 @@ class InstalledValuesTest {
         .file(STARTED + "kafka-connect.service/etc/systemd/system/kafka-connect.service", "[Unit]")
         .listener(8083, "kafka-connect.service");
 
-    assertRefused("reset", "it has the role kafka-connect");
+    cluster
+        .facts("node2")
+        .file(
+            ClusterRecord.EVIDENCE,
+            new ClusterRecord(cluster.inventory().cluster(), "10.77.0.12", Map.of())
+                .file()
+                .content());
+
+    assertRefused("reset", "it has the role kafka-connect", "stop that with systemctl");
+    assertThat(errors("rebuild")).as("on another host").isEmpty();
   }
 
   @ParameterizedTest
@@ -189,6 +200,18 @@ class InstalledValuesTest {
     cluster.set("/hosts/node3/" + component + "/id", "77");
 
     assertRefused(command, "the inventory has 77", component + ": {id: " + id + "}");
+  }
+
+  @Test
+  void anotherChrootConcernsOnlyWhatAsksZooKeeper() {
+    cluster = PlanContextBuilder.threeNodes().addNode(4).set("/components/kafka/chroot", "/");
+    record();
+    cluster.remove("/components/kafka/chroot");
+
+    for (String command : List.of("remove", "remove --gone", "rebuild")) {
+      assertRefused(command, "the inventory has /kafka", "kafka: {chroot: /}");
+    }
+    assertThat(errors("reset --delete-data")).isEmpty();
   }
 
   @ParameterizedTest

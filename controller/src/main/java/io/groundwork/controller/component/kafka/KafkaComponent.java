@@ -139,6 +139,21 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
   }
 
   @Override
+  public Map<String, String> listedSettings(Host host) {
+    KafkaSettings settings = Broker.settings(host);
+    String path = settings.zookeeperPath();
+    return settings.stage().hasZooKeeperBrokers()
+        ? Map.of("chroot", path.isEmpty() ? "/" : path)
+        : Map.of();
+  }
+
+  /** A reset deletes nothing in ZooKeeper. */
+  @Override
+  public boolean decidesReset(String setting) {
+    return false;
+  }
+
+  @Override
   public Map<String, String> installedSettings(Facts facts) {
     String id = RunningProcess.ofBroker(facts).id();
     return id == null ? Map.of() : Map.of("id", id);

@@ -9,7 +9,6 @@ import io.groundwork.controller.engine.apply.PendingTakeovers;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.gate.ClockCorrect;
 import io.groundwork.controller.engine.plan.ClusterPlan;
-import io.groundwork.controller.engine.plan.PlanEffects;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
@@ -130,9 +129,9 @@ public final class ChangeReview {
       throw e;
     }
     warnIfOlder(hosts, change);
-    boolean passes = report(change.ownFindings());
+    boolean passes = context.report(change.ownFindings());
     for (ReviewCheck check : checks(Round.PLAN)) {
-      boolean isMet = report(run(check, change));
+      boolean isMet = context.report(run(check, change));
       passes &= isMet;
       if (!isMet && check == ReviewCheck.DATA) {
         // The later checks would advise an install, which cannot bring data back.
@@ -223,7 +222,7 @@ public final class ChangeReview {
 
   private void stopAtError(Round round, PlanContext hosts) {
     for (ReviewCheck check : checks(round)) {
-      if (!report(run(check, new IntendedChange.InCluster(hosts, false)))) {
+      if (!context.report(run(check, new IntendedChange.InCluster(hosts, false)))) {
         throw new RunAbortedException("the review has found errors");
       }
     }
@@ -285,25 +284,10 @@ public final class ChangeReview {
                   components.conditions(hosts, false).stream(),
                   new DownloadChecks(own).of(plan).stream())
               .toList();
-      case AVAILABILITY -> availability(change);
+      case AVAILABILITY -> change.availability(context.sessionPool());
       case CLOCKS -> ClockCorrect.afterReboots(own, plan);
       case DELETION ->
           change.deletesData() || !losses.isEmpty() ? records.checkDeletion() : List.of();
     };
-  }
-
-  /** Also refuses restarts that would fail halfway, because members of the cluster are missing. */
-  private List<Finding> availability(IntendedChange change) {
-    ClusterPlan plan = change.plan();
-    List<Finding> risks = new ArrayList<>(change.availabilityRisks(context.sessionPool()));
-    if (!plan.planContext().unreachable().isEmpty()
-        && risks.stream().noneMatch(RunContext::isError)) {
-      risks.addAll(new PlanEffects(plan, context.sessionPool(), Map.of()).refusedRestarts());
-    }
-    return risks;
-  }
-
-  private boolean report(List<? extends Event> findings) {
-    return context.report(findings);
   }
 }

@@ -183,7 +183,7 @@ final class InstalledCheck {
               boolean isListed =
                   component.schema().isOnEveryHost() ? host.roles().contains(name) : host.has(name);
               if (!isListed
-                  && (installed.has(name) || runs(hosts.facts(host), name))
+                  && (installed.has(name) || isLeftRunning(host, name))
                   && concerns(name, target.hosts().contains(host.name()))) {
                 missing.add(name);
               }
@@ -196,14 +196,24 @@ final class InstalledCheck {
       check.error(
           "it has the role " + String.join(", ", missing) + ", which the inventory lacks",
           "the command would act as if that were not installed",
-          "Restore this below hosts, with the role's other settings: " + whole.inventoryLine());
+          "Restore this below hosts, with the role's other settings: "
+              + whole.inventoryLine()
+              + (missing.stream().anyMatch(installed::has)
+                  ? ""
+                  : ". If nothing needs its service any more, stop that with systemctl."));
     }
   }
 
-  /** An install without the role takes it out of the records, but does not stop its service. */
-  private static boolean runs(Facts facts, String component) {
+  /**
+   * An install without the role takes it out of the records, but does not stop its service. Its
+   * cluster has done without it since, so it only counts where its programs or secrets are deleted.
+   */
+  private boolean isLeftRunning(Host host, String component) {
+    Facts facts = hosts.facts(host);
     String unit = component + ".service";
-    return facts.files().containsKey(ServiceStartRecord.path(unit))
+    boolean isCleaned = command != REBUILD && target.hosts().contains(host.name());
+    return (isCleaned || ClusterRecord.of(facts) == null)
+        && facts.files().containsKey(ServiceStartRecord.path(unit))
         && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit));
   }
 
@@ -233,6 +243,7 @@ final class InstalledCheck {
     Map<String, String> settings = new TreeMap<>(installed.settings(name));
     if (component instanceof InstalledValues values) {
       settings.putAll(values.installedSettings(facts));
+      settings.keySet().removeIf(setting -> isReset() && !values.decidesReset(setting));
     }
     if (isReset()) {
       settings.remove(ClusterRecord.ID); // A reset tells no cluster that a member leaves.

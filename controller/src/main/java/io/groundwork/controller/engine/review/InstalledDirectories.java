@@ -49,6 +49,7 @@ record InstalledDirectories(
     String name = component.schema().name();
     List<String> used =
         component instanceof InstalledValues values
+                && facts.pendingTakeover(name + ".service") == null
             ? values.installedDirectories(facts)
             : List.of();
     List<String> recorded =

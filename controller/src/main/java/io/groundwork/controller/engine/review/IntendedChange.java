@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PlanEffects;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.report.Event.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,17 @@ public interface IntendedChange {
   /** Returns what the restarts would interrupt, after the command's preparations. */
   default List<Finding> availabilityRisks(NodeQueries nodeQueries) {
     return new PlanEffects(plan(), nodeQueries, Map.of()).availabilityRisks();
+  }
+
+  /** Adds the restarts that would fail halfway, because members of the cluster are missing. */
+  default List<Finding> availability(NodeQueries nodeQueries) {
+    ClusterPlan plan = plan();
+    List<Finding> risks = new ArrayList<>(availabilityRisks(nodeQueries));
+    if (!plan.planContext().unreachable().isEmpty()
+        && risks.stream().noneMatch(RunContext::isError)) {
+      risks.addAll(new PlanEffects(plan, nodeQueries, Map.of()).refusedRestarts());
+    }
+    return risks;
   }
 
   /** Returns the findings about work that only this command does, such as a reboot. */
