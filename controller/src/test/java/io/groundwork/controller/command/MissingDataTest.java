@@ -238,6 +238,21 @@ class MissingDataTest {
   }
 
   @Test
+  void anEmptyDirectoryMayGetADiskLater() {
+    DirectoryState empty = new DirectoryState(SYSTEM, Content.EMPTY, 7);
+    setRecord(DataRecord.NONE.with("keeper", declared().directory(), empty).text());
+    now(SYSTEM, Content.EMPTY);
+    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one");
+    scenario.run.phase(scenario.keeper, "Disks", disk);
+    scenario.node("c").differs(disk, "mounted");
+    install();
+    assertThat(recordChanges())
+        .containsExactly(
+            new RecordedData(List.of(), List.of(), List.of(PATH)),
+            new RecordedData(List.of(declared()), List.of(), List.of()));
+  }
+
+  @Test
   void aResetKeepsTheEntryUnlessItDeletesTheData() {
     scenario.run(ChangingCommand.RESET);
     scenario.deletesData = true;

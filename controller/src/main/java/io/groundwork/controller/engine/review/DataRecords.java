@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,10 @@ final class DataRecords {
               .filter(each -> data.state(each.directory().path()).isPresent())
               .toList();
       List<String> paths = declared.stream().map(each -> each.directory().path()).toList();
+      List<String> forgotten = new ArrayList<>(pathsOn(host.name(), overridden));
+      // A new disk over an empty directory hides nothing.
+      forgotten.addAll(
+          paths(data, each -> awaitsDisk(plan, host, each.path()) && isStillEmpty(each, data)));
       RecordedData change =
           new RecordedData(
               declared.stream()
@@ -63,7 +68,7 @@ final class DataRecords {
                   .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
                   .toList(),
               paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
-              pathsOn(host.name(), overridden));
+              forgotten);
       DataRecord after = change.appliedTo(data.record(), states(declared, data));
       if (!after.equals(data.record()) || data.isGuardOutdated()) {
         changes.put(host.name(), change);
@@ -133,6 +138,13 @@ final class DataRecords {
                 (resource instanceof DataDisk blank && PathFileSystem.isWithin(path, blank.path()))
                     || (resource instanceof ExistingDisk disk
                         && PathFileSystem.isWithin(path, disk.path())));
+  }
+
+  private static boolean isStillEmpty(RecordedDirectory entry, HostData data) {
+    return data.state(entry.path())
+        .filter(
+            now -> now.content() == DirectoryState.Content.EMPTY && entry.difference(now).isEmpty())
+        .isPresent();
   }
 
   private static boolean isFinal(DataRecord record, HostData data, String path) {
