@@ -36,11 +36,6 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
   private static final int READ_MILLIS = 25_000;
   private static final int CHANGE_MILLIS = 60_000;
 
-  /** Describes one that cannot replace a deleted record. */
-  KafkaMirror(String unit, MirrorRoute route) {
-    this(unit, List.of(), route);
-  }
-
   @Override
   public String id() {
     return "mirror " + route.name();

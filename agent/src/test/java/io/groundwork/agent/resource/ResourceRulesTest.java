@@ -191,7 +191,9 @@ class ResourceRulesTest {
             ConnectorState.Target.RUNNING,
             true),
         new KafkaMirror(
-            "kafka.service", FakeMirrors.route("prod", "a1:9092", "", List.of("orders"))),
+            "kafka.service",
+            List.of(FakeConnect.PORT),
+            FakeMirrors.route("prod", "a1:9092", "", List.of("orders"))),
         new KafkaLiftedBlocks("kafka.service", "10.77.0.11:9092", List.of("standby.prod.1")),
         new KafkaQuotas(
             "kafka.service",

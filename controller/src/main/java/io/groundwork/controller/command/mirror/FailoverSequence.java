@@ -281,6 +281,8 @@ final class FailoverSequence {
                     mirror.selection().exclude(),
                     lastCopy));
     run.apply(phases.complete(completed));
-    new FailoverReport(mirror.name(), completed).losses().forEach(run.context()::report);
+    if (!run.context().report(new FailoverReport(mirror.name(), completed).losses())) {
+      run.note("the groups are set all the same: clients can start in this cluster");
+    }
   }
 }

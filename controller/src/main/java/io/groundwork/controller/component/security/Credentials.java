@@ -140,8 +140,21 @@ public final class Credentials {
     if (account.password() != null) {
       return account.password().reveal();
     }
-    boolean follows = !isUser(name) && !isOfComponent(name) && renewal > installed.base();
-    return password(name, numbers(name, account).text() + (follows ? " with " + renewal : ""));
+    boolean follows = !isUser(name) && !isOfComponent(name);
+    return password(name, numbers(name, account).text() + (follows ? following(renewal) : ""));
+  }
+
+  /**
+   * Returns the password that the account of a connector has now, whichever renewals the inventory
+   * has raised since the last install.
+   */
+  public String installedPassword(String name) {
+    AccountRenewal numbers = installed.account(CredentialRecord.key(Login.PASSWORD, name));
+    return password(name, numbers.atLeast(1).text() + following(installed.renewal()));
+  }
+
+  private String following(int services) {
+    return services > installed.base() ? " with " + services : "";
   }
 
   String password(String name, String numbers) {

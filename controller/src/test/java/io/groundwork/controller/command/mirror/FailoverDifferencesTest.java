@@ -3,6 +3,7 @@ package io.groundwork.controller.command.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.agent.query.Answer;
@@ -10,10 +11,12 @@ import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.report.InvalidInputException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -212,6 +215,24 @@ class FailoverDifferencesTest extends MirrorCommands {
   }
 
   @Test
+  void aRenewalThatIsNotInstalledDoesNotLockTheFailoverOut(@TempDir Path folder) {
+    clusters.workers.encrypt(folder);
+    loseTheSource();
+    assertThat(run(new FailoverOperation("prod", Kind.GONE, true, consent)))
+        .as(output)
+        .isEqualTo(2);
+    set("renewal", "2");
+
+    assertThat(failOver(Kind.GONE)).as(output).isZero();
+
+    assertThat(clusters.logins)
+        .singleElement()
+        .extracting(ClusterLogin::properties)
+        .asString()
+        .contains("password=");
+  }
+
+  @Test
   void aFileWithoutTheMirrorGetsItsLines() {
     clusters.standby.remove(MirrorClusters.PROD);
 
@@ -240,6 +261,8 @@ class FailoverDifferencesTest extends MirrorCommands {
     clusters.stored = null;
     clusters.changes.clear();
     assertRefused(kind, "they keep their offsets");
+    assertThat(clusters.status())
+        .containsExactly("ERROR stopped for good, and its record is deleted");
   }
 
   @Test

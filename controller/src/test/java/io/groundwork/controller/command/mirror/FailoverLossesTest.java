@@ -41,7 +41,7 @@ class FailoverLossesTest extends MirrorCommands {
     assertThat(failOver(Kind.PLANNED)).as(output).isEqualTo(3);
 
     assertThat(clusters.committed).isNotEmpty();
-    assertThat(output).contains(seen);
+    assertThat(output).contains(seen, "clients can start in this cluster");
     loseTheSource();
     assertRepeated(Kind.PLANNED, 3, "ERROR", seen);
   }

@@ -194,6 +194,20 @@ class RetiredCredentialsTest {
     assertThat(cluster.kafka).isEqualTo(passwords);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {SECURITY, CONNECT + "/mirrors/prod"})
+  void aMirrorsInstalledPasswordIsKnownWhileARenewalWaitsForItsInstall(String block) {
+    String account = "connect-mirror-prod-messages";
+    cluster.installReleased();
+    for (String renewal : List.of("2", "3")) {
+      cluster.hosts.set(block + "/renewal", renewal);
+
+      assertThat(Credentials.of(cluster.hosts.planContext()).installedPassword(account))
+          .isEqualTo(cluster.kafka.get(account));
+      assertThat(cluster.install()).isEmpty();
+    }
+  }
+
   @Test
   void aRunThatLeavesTheBrokersOutRetiresNothing() {
     cluster.install();

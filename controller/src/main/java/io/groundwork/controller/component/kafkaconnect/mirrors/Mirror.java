@@ -62,11 +62,16 @@ public final class Mirror {
     this.route = route;
   }
 
-  /** Returns the mirror with the installed topics and groups, less some further topics. */
+  /**
+   * Returns the mirror with the installed topics, groups and password, less some further topics.
+   */
   public Mirror as(InstalledMirror installed, NamePatterns excluded) {
     MirrorSelection copied = installed.selection(selection());
     MirrorSelection rest = copied.withTopics(copied.topics(), copied.exclude().plus(excluded));
-    return new Mirror(listed, workers, new MirrorRoute(rest, route.source(), route.target()));
+    return new Mirror(
+        listed,
+        workers,
+        new MirrorRoute(rest, route.source(), MirrorConnectors.installedLogin(listed, workers)));
   }
 
   public static List<Mirror> all(Inventory inventory, Workers workers) {

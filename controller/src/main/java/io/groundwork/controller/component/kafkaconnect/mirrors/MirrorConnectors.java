@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The connectors of a mirror, with the settings that replace MirrorMaker's defaults. */
@@ -160,14 +161,27 @@ public final class MirrorConnectors {
 
   /** Returns how the probe on a worker's host, which has no key, reaches the receiving cluster. */
   static ClusterLogin targetLogin(ListedMirror mirror, Workers workers) {
+    return targetLogin(
+        mirror,
+        workers,
+        account -> workers.credentials().password(account, messagesAccount(mirror)));
+  }
+
+  /** Does the same for a command that installs no new password. */
+  static ClusterLogin installedLogin(ListedMirror mirror, Workers workers) {
+    return targetLogin(
+        mirror, workers, account -> workers.credentials().installedPassword(account));
+  }
+
+  private static ClusterLogin targetLogin(
+      ListedMirror mirror, Workers workers, UnaryOperator<String> password) {
     Map<String, String> properties = new TreeMap<>(encryption(workers));
     if (!properties.isEmpty()) {
       String account = WantedConnector.account(mirror.selection().messagesConnector());
       properties.put(
           "sasl.jaas.config",
           "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-              .formatted(
-                  account, workers.credentials().password(account, messagesAccount(mirror))));
+              .formatted(account, password.apply(account)));
     }
     return new ClusterLogin(workers.bootstrapServers(), properties);
   }

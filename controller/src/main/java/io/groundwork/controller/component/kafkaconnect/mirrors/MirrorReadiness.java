@@ -87,10 +87,15 @@ public final class MirrorReadiness {
     InstalledMirror installed =
         InstalledMirror.of(
                 mirror.name(), null, mirror.standby(nodeQueries).connectors(mirror.name()))
-            .filter(each -> !each.isRetired())
             .orElse(null);
     if (installed == null) {
       add(Level.ERROR, "not installed", "nothing is copied", "Run 'groundwork install'.");
+    } else if (installed.isRetired()) {
+      add(
+          Level.ERROR,
+          "stopped for good, and its record is deleted",
+          "nothing is copied, and it is unknown what a fail-over has cost",
+          "Run 'groundwork remove --mirror " + mirror.name() + "'.");
     } else {
       compare(installed.stored(), Level.ERROR);
       found.add(recordDeleted(mirror.name()));

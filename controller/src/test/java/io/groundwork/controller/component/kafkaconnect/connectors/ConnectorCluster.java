@@ -45,7 +45,7 @@ public final class ConnectorCluster implements NodeQueries {
     List.of("c1", "c2").forEach(host -> hosts.facts(host).listener(8083, Worker.UNIT));
   }
 
-  void encrypt(Path folder) {
+  public void encrypt(Path folder) {
     hosts.set(
         "/components/security",
         "{encryption: required, authority: '" + folder.resolve("authority") + "'}");

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
+import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorConnector;
@@ -64,6 +65,9 @@ public final class MirrorClusters implements NodeQueries {
 
   /** What the groups' positions were asked for. */
   public final List<MirrorSelection> translated = new CopyOnWriteArrayList<>();
+
+  /** With which the standby was asked for checkpoints. */
+  public final Set<ClusterLogin> logins = ConcurrentHashMap.newKeySet();
 
   public volatile @Nullable MirrorRecord stored;
 
@@ -215,6 +219,7 @@ public final class MirrorClusters implements NodeQueries {
           connector(read.selection().groupsConnector()),
           List.of());
     } else if (query instanceof MirrorQuery.ReadCheckpoints read) {
+      logins.add(read.route().target());
       translated.add(read.route().selection());
       return positions(1234, Basis.CHECKPOINT);
     } else if (query instanceof MirrorQuery.ReadCopies) {
