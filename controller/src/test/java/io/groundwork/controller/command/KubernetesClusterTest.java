@@ -147,6 +147,7 @@ class KubernetesClusterTest {
     cluster.set(
         "/components/kubernetes-storage/local", "[{storage_class: a, size: 1Gi, path: /data/a}]");
     cluster.set("/hosts/w1/roles", "[kubeadm, kubernetes-storage]");
+    cluster.facts("cp1").listener("", 6443, 9, "kube-apiserver", "");
     joinAll();
     remove("w1");
     assertThat(failures()).isEmpty();
