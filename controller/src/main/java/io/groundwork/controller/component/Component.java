@@ -53,6 +53,11 @@ public interface Component {
     return Optional.empty();
   }
 
+  /** Returns the paths that show the component. They are read on every host, whatever its roles. */
+  default List<String> evidenceOnEveryHost() {
+    return List.of();
+  }
+
   /** Checks the plan against the facts before anything is changed. Errors stop the run. */
   default void preflight(PlanContext planContext, Findings findings) {}
 

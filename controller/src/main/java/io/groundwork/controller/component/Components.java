@@ -1,6 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.inventory.Inventory;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Function;
@@ -16,7 +17,11 @@ public final class Components {
     return inventory.once(LOAD);
   }
 
+  /** Sorts them, because the order of the modules' jars is arbitrary. */
   private static List<Component> load(Inventory unused) {
-    return ServiceLoader.load(Component.class).stream().map(ServiceLoader.Provider::get).toList();
+    return ServiceLoader.load(Component.class).stream()
+        .sorted(Comparator.comparing(each -> each.type().getName()))
+        .map(ServiceLoader.Provider::get)
+        .toList();
   }
 }

@@ -33,6 +33,13 @@ public interface MemberComponent extends ClusteredComponent {
    */
   @Nullable Metrics metrics(Host host);
 
+  /**
+   * Checks whether its install stops a member of another component whose host has lost the role.
+   */
+  default boolean retires(PlanContext planContext, Host host, String role) {
+    return false;
+  }
+
   /** Returns its graphs on the dashboard. */
   List<Panel> panels();
 

@@ -14,7 +14,6 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
-import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.shared.check.DiskSpaceCheck;
 import io.groundwork.controller.component.shared.check.LoopbackName;
 import io.groundwork.inventory.ComponentSchema;
@@ -60,8 +59,8 @@ public final class HostsComponent implements Component, RebootHooks {
     HostRequirements requirements =
         new HostRequirements()
             .evidence(lines)
-            .evidence(RemovedRoles.evidence())
-            .evidence(List.of(Needrestart.DIRECTORY, KubernetesCluster.manifests()));
+            .evidence(RemovedRoles.evidence(inventory))
+            .evidence(List.of(Needrestart.DIRECTORY));
     return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
   }
 

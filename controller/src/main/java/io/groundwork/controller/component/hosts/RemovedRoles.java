@@ -1,22 +1,21 @@
 package io.groundwork.controller.component.hosts;
 
+import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
-import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.UnlistedMember;
-import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Names members that Groundwork has started and that still run, although their host no longer has
- * the role. Install does not stop them, except for a {@link FormerEnsemble}. Whether their cluster
- * still needs them is checked by its own component, if the inventory has it.
+ * the role. Install does not stop them, except for the ensemble that a migration has left. Whether
+ * their cluster still needs them is checked by its own component, if the inventory has it.
  */
 final class RemovedRoles {
   private static final String CHECK = "removed-role";
@@ -24,13 +23,11 @@ final class RemovedRoles {
   private RemovedRoles() {}
 
   /** Returns the paths on every host whose state is needed. */
-  static List<String> evidence() {
-    List<String> paths = new ArrayList<>(FormerEnsemble.evidence());
+  static List<String> evidence(Inventory inventory) {
+    List<String> paths = new ArrayList<>();
+    Components.of(inventory).forEach(each -> paths.addAll(each.evidenceOnEveryHost()));
     for (MemberComponent each : MemberComponent.ALL) {
       paths.add(ServiceStartRecord.path(UnlistedMember.unit(each.schema().name())));
-      if (each instanceof KafkaClientComponent client) {
-        paths.addAll(client.evidence());
-      }
     }
     return paths;
   }
@@ -61,9 +58,11 @@ final class RemovedRoles {
   }
 
   private static List<UnlistedMember> needed(PlanContext planContext) {
-    List<Host> left = FormerEnsemble.of(planContext).members();
     return UnlistedMember.all(planContext).stream()
-        .filter(each -> !(each.role().equals(ZooKeeper.NAME) && left.contains(each.host())))
+        .filter(
+            each ->
+                MemberComponent.ALL.stream()
+                    .noneMatch(other -> other.retires(planContext, each.host(), each.role())))
         .toList();
   }
 }

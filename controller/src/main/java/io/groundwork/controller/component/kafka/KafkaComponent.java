@@ -42,6 +42,7 @@ import io.groundwork.controller.component.kafka.controller.CombinedRecovery;
 import io.groundwork.controller.component.kafka.controller.CombinedValidation;
 import io.groundwork.controller.component.kafka.logins.ClusterLogins;
 import io.groundwork.controller.component.kafka.logins.LoginValidation;
+import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.migration.MigrationOutlook;
 import io.groundwork.controller.component.kafka.migration.MigrationValidation;
@@ -162,6 +163,16 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
   @Override
   public String directorySettings(List<String> directories) {
     return "log_dirs: " + directories;
+  }
+
+  @Override
+  public List<String> evidenceOnEveryHost() {
+    return FormerEnsemble.evidence();
+  }
+
+  @Override
+  public boolean retires(PlanContext planContext, Host host, String role) {
+    return FormerEnsemble.of(planContext).has(host, role);
   }
 
   @Override

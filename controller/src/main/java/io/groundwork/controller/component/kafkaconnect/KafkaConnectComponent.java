@@ -160,7 +160,7 @@ public final class KafkaConnectComponent
   }
 
   @Override
-  public List<String> evidence() {
+  public List<String> evidenceOnEveryHost() {
     return InstalledWorker.evidence();
   }
 

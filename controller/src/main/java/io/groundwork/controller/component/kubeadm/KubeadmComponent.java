@@ -93,6 +93,11 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
   }
 
   @Override
+  public List<String> evidenceOnEveryHost() {
+    return List.of(KubernetesCluster.manifests());
+  }
+
+  @Override
   public void preflight(PlanContext planContext, Findings findings) {
     KubeadmPreflight.check(planContext, findings);
     checkExpiry(planContext, findings);

@@ -18,9 +18,6 @@ public interface KafkaClientComponent extends Component, ServiceAccounts {
   /** Returns its topics, which are planned like those of the inventory; empty without hosts. */
   Map<String, TopicSettings> topics(Inventory inventory);
 
-  /** Returns the paths that show its services. They are read on every host, whatever its roles. */
-  List<String> evidence();
-
   /** Returns what it owns according to the inventory and the hosts. */
   KafkaOwnership owned(PlanContext planContext);
 

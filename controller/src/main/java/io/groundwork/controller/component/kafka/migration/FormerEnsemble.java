@@ -168,4 +168,9 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
   private boolean isEnabled(Host host) {
     return planContext.facts(host).files().containsKey(ServiceUnit.enabledLink(ZooKeeper.UNIT));
   }
+
+  /** Checks whether the service of a role on a host is one of the members. */
+  public boolean has(Host host, String role) {
+    return role.equals(ZooKeeper.NAME) && members().contains(host);
+  }
 }
