@@ -47,8 +47,8 @@ public record KafkaAccounts(
     implements KafkaResource {
   private static final String GRANTED = "granted";
 
-  /** A plan's overview leaves out the differences without a wanted value. */
-  private static final String REMOVED = "removed";
+  /** The wanted value of what is deleted. A plan's overview would leave out an empty one. */
+  public static final String REMOVED = "removed";
 
   private static final int READ_MILLIS = 30_000;
   private static final int CHANGE_MILLIS = 60_000;

@@ -80,18 +80,22 @@ final class CredentialChange {
 
   /** Returns the accounts whose password the plan sets, or may set because Kafka is stopped. */
   Set<String> set() {
-    return accountsThat(each -> !each.wanted().isEmpty());
+    return accountsThat(each -> !isRemoval(each));
   }
 
   /** Returns the accounts that the plan deletes. */
   Set<String> removed() {
-    return accountsThat(each -> each.wanted().isEmpty());
+    return accountsThat(CredentialChange::isRemoval);
   }
 
   /** Returns the accounts that Kafka has with another password. */
   Set<String> replaced() {
     return accountsThat(
-        each -> !each.wanted().isEmpty() && !each.seen().isEmpty() && !each.couldNotBeRead());
+        each -> !isRemoval(each) && !each.seen().isEmpty() && !each.couldNotBeRead());
+  }
+
+  private static boolean isRemoval(Difference difference) {
+    return difference.wanted().equals(KafkaAccounts.REMOVED);
   }
 
   private Set<String> accountsThat(Predicate<Difference> kind) {

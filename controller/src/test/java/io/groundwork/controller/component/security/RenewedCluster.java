@@ -147,7 +147,7 @@ final class RenewedCluster implements NodeQueries {
                       "user " + name, present.getOrDefault("user " + name, ""), "granted"));
       kafka.keySet().stream()
           .filter(name -> !accounts.passwords().containsKey(name) && !spared.contains(name))
-          .forEach(name -> drift.compare("user " + name, "granted", ""));
+          .forEach(name -> drift.compare("user " + name, "granted", KafkaAccounts.REMOVED));
     }
     return drift.drift();
   }
