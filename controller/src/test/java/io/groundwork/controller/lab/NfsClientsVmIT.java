@@ -19,7 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NfsClientsVmIT {
   private static final String NODE = "node1";
-  private static final String UUID = "0b1c2d3e-5f60-4a7b-8c9d-0e1f2a3b4c5d";
   private static final String OPTIONS = "[rw, sync, no_subtree_check, no_root_squash]";
 
   private static final String BY_HAND =
@@ -28,20 +27,18 @@ class NfsClientsVmIT {
       vgcreate old /dev/md0
       lvcreate -y -L 64M -n data old
       mkdir -p /tmp/tree/share && echo kept >/tmp/tree/share/file && chown -R 1001:1001 /tmp/tree/share
-      mkfs.ext4 -q -U %s -L 'old data' -d /tmp/tree /dev/old/data
+      mkfs.ext4 -q -L 'old data' -d /tmp/tree /dev/old/data
       ip netns add client
       ip link add outside type veth peer name eth0 netns client
       ip address add 10.99.0.1/24 dev outside && ip link set outside up
       ip -n client address add 10.99.0.2/24 dev eth0 && ip -n client link set eth0 up
       systemctl start firewalld nfs-server
       firewall-cmd --state\
-      """
-          .formatted(UUID);
+      """;
 
   private final Lab lab;
   private HostsYaml inventory;
   private String address = "";
-  private CommandOutput asDevice;
 
   NfsClientsVmIT(Lab lab) {
     this.lab = lab;
@@ -61,10 +58,7 @@ class NfsClientsVmIT {
             "/components/nfs",
             "{versions: [3, 4], exports: [{path: /data/share, clients: {%s: %s, 10.99.0.0/24: %2$s}}]}"
                 .formatted(address, OPTIONS))
-        .set(
-            "/hosts/node1/baseline", "{firewall: open, disks: [{device: /dev/vdb, mount: /data}]}");
-    asDevice = run("plan", 3);
-    inventory.set("/hosts/node1/baseline/disks", "[{label: old data, mount: /data}]");
+        .set("/hosts/node1/baseline", "{firewall: open, disks: [{label: old data, mount: /data}]}");
     run("install", 0);
   }
 
@@ -77,10 +71,7 @@ class NfsClientsVmIT {
   }
 
   @Test
-  void theDeviceIsDescribedAndItsFileSystemIsMountedWithItsOwners() {
-    assertThat(asDevice.out())
-        .containsSubsequence(
-            "ext4 on /dev/mapper/old-data", "{uuid: " + UUID + ", mount: /data}", "wipefs");
+  void theFileSystemIsMountedWithItsOwners() {
     assertThat(
             lab.asRoot(
                 NODE, "findmnt -s -no SOURCE /data; stat -c %u /data/share; cat /data/share/file"))
@@ -99,7 +90,7 @@ class NfsClientsVmIT {
             cat /mnt/3/file
             umount /mnt/3
             for protocol in tcp udp; do
-              for program in mountd status nlockmgr; do $client rpcinfo -T $protocol 10.99.0.1 $program >&2; done
+              for program in 'mountd 3' 'status 1' 'nlockmgr 4'; do $client rpcinfo -T $protocol 10.99.0.1 $program >&2; done
             done
             rpcinfo -p | awk '$5 ~ /mountd|status|nlockmgr/ { print $5, $4 }' | sort -u\
             """);
@@ -115,9 +106,8 @@ class NfsClientsVmIT {
         mount -t nfs4 %1$s:/data/share /mnt/well
         mount -t nfs4 %1$s:/data/share/gone /mnt/stale
         rmdir /data/share/gone
-        ip address add 10.99.0.9/24 dev outside
-        mount -t nfs -o vers=3,nolock,hard 10.99.0.9:/data/share /mnt/hanging
-        nft 'add table ip cut; add chain ip cut out { type filter hook output priority 0; }; add rule ip cut out ip daddr 10.99.0.9 drop'\
+        nsenter --net=/run/netns/client mount -t nfs -o vers=3,nolock,hard 10.99.0.1:/data/share /mnt/hanging
+        ip link set outside down\
         """
             .formatted(address));
     try {
@@ -131,7 +121,7 @@ class NfsClientsVmIT {
           .anyMatch(gate -> gate.path("gate").asText().endsWith("with version 3"))
           .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
     } finally {
-      lab.asRoot(NODE, "nft delete table ip cut; umount -l /mnt/{well,stale,hanging}");
+      lab.asRoot(NODE, "ip link set outside up; umount -l /mnt/{well,stale,hanging}");
     }
   }
 }

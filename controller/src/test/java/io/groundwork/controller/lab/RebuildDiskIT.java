@@ -55,7 +55,7 @@ class RebuildDiskIT {
             """
             %s
             systemctl stop kafka
-            mount %s /mnt && cp -a /var/lib/kafka/. /mnt && chown -R 4711:4711 /mnt && umount /mnt
+            mount %s /mnt && rmdir /mnt/lost+found && cp -a /var/lib/kafka/. /mnt && chown -R 4711:4711 /mnt && umount /mnt
             mount %2$s /var/lib/kafka && %s && umount /var/lib/kafka\
             """
                 .formatted(attach, loop, SEGMENT));
@@ -68,6 +68,11 @@ class RebuildDiskIT {
         .contains("disk-not-mounted", "{uuid: " + uuid + ", mount: DIRECTORY}");
     assertThat(lab.asRoot(NODE, "ls -d /var/lib/kafka* 2>/dev/null || true")).isEmpty();
     rebuilds.rebuild(NODE, "--dry-run", "--ignore-disk", uuid).expectExit(2);
+    inventory.set(
+        "/hosts/node3/baseline", "{disks: [{device: " + loop + ", mount: /var/lib/kafka}]}");
+    assertThat(rebuilds.rebuild(NODE).expectExit(3).out())
+        .containsSubsequence(
+            "ext4 on " + loop, "{uuid: " + uuid + ", mount: /var/lib/kafka}", "wipefs");
 
     inventory.set(
         "/hosts/node3/baseline", "{disks: [{uuid: " + uuid + ", mount: /var/lib/kafka}]}");
