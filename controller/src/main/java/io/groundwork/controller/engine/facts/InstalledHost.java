@@ -5,6 +5,9 @@ import static io.groundwork.controller.engine.facts.ClusterRecord.ID;
 import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
 import static io.groundwork.controller.engine.facts.ClusterRecord.PORTS;
 
+import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
@@ -22,23 +25,33 @@ import java.util.stream.Stream;
  *
  * @param roles sorted
  * @param marks as in a {@link ClusterRecord}, and {@code COMPONENT.SETTING} for each of {@link
- *     InstalledValues#listedSettings}
+ *     InstalledValues#listedSettings}. A component with exports or volumes also has {@code
+ *     COMPONENT.machine}, the id of the machine that got them
  */
 public record InstalledHost(
     String name, String address, List<String> roles, Map<String, List<String>> marks) {
 
+  private static final String MACHINE = "machine";
+
+  /** The directories that others use, and that no cluster knows the content of. */
+  private static final Set<Kind> STORAGE = Set.of(Kind.EXPORT, Kind.VOLUME, Kind.POD_STORE);
+
   /** Returns what the inventory would install on a host. */
   public static InstalledHost listed(RunContext context, PlanContext hosts, Host host) {
     Map<String, List<String>> marks = ClusterRecord.marksOf(context, hosts, host.name());
+    String machine = hosts.facts().getOrDefault(host.name(), Facts.NONE).machineId();
     context
         .runInputs()
         .components()
         .forEach(
             (name, component) -> {
               if (host.has(name)) {
-                marks.put(
-                    key(name, DIRECTORIES),
-                    component.requirements(hosts.inventory(), host).dataDirectories());
+                HostRequirements needs = component.requirements(hosts.inventory(), host);
+                marks.put(key(name, DIRECTORIES), needs.dataDirectories());
+                if (!machine.isEmpty()
+                    && needs.declaredData().stream().anyMatch(d -> STORAGE.contains(d.kind()))) {
+                  marks.put(key(name, MACHINE), List.of(machine));
+                }
               }
               if (host.has(name) && component instanceof InstalledValues values) {
                 values
@@ -79,6 +92,12 @@ public record InstalledHost(
     return marks.getOrDefault(key(component, kind), List.of());
   }
 
+  /** Checks whether an export or a volume was installed before the machine got this system. */
+  boolean hadOnFormerSystem(String component, String path, String machineId) {
+    return values(component, DIRECTORIES).contains(path)
+        && values(component, MACHINE).stream().anyMatch(former -> !former.equals(machineId));
+  }
+
   /** Returns a component's id and further settings, by their name in the inventory. */
   public Map<String, String> settings(String component) {
     Map<String, String> settings = new TreeMap<>();
@@ -88,7 +107,7 @@ public record InstalledHost(
             settings.put(key.substring(component.length() + 1), String.join(", ", values));
           }
         });
-    settings.keySet().removeAll(Set.of(PORTS, DIRECTORIES, KEPT));
+    settings.keySet().removeAll(Set.of(PORTS, DIRECTORIES, KEPT, MACHINE));
     return settings;
   }
 

@@ -135,6 +135,10 @@ public record MissingData(RunContext context, PlanContext hosts) {
 
   private Optional<String> unrecorded(Host host, Declared declared, DirectoryState now) {
     String path = declared.directory().path();
+    if (now.content() != Content.FILLED && isOfFormerSystem(host, declared)) {
+      String state = now.content() == Content.EMPTY ? " is empty" : " is gone";
+      return Optional.of(path + state + ", but the host had it before it was reinstalled");
+    }
     Component component =
         Objects.requireNonNull(context.runInputs().components().get(declared.component()));
     return now.content() != Content.MISSING
@@ -142,6 +146,19 @@ public record MissingData(RunContext context, PlanContext hosts) {
         : component
             .useOfDirectory(hosts, host, path, context.sessionPool())
             .map(use -> path + " is gone, but " + use);
+  }
+
+  /** A reinstalled machine has lost its own records, but the other hosts have theirs. */
+  private boolean isOfFormerSystem(Host host, Declared declared) {
+    String machine = hosts.facts(host).machineId();
+    return !declared.directory().kind().isRestoredByRebuild()
+        && InstalledHosts.join(hosts.inventory(), hosts.facts())
+            .find(hosts.inventory(), host)
+            .filter(
+                old ->
+                    old.hadOnFormerSystem(
+                        declared.component(), declared.directory().path(), machine))
+            .isPresent();
   }
 
   /** Returns the findings about all hosts. */

@@ -8,11 +8,16 @@ import io.groundwork.agent.node.DirectoryState.Content;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.controller.command.PlanCommand;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExportDataTest {
   private static final String PATH = "/srv/disk/share";
@@ -55,6 +60,34 @@ class ExportDataTest {
 
     cluster.facts("storage1").file(Exports.PATH + "#/", PATH + " 10.9.0.0/24(rw)");
     assertThat(gone()).containsExactly(PATH + " is gone, but " + Exports.PATH + " lists it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MISSING, is gone", "EMPTY, is empty"})
+  void theOtherHostsRememberTheExportsOfAReinstalledServer(Content content, String words) {
+    cluster.set("/hosts/client1", "{address: 10.77.0.14}");
+    FileSystemId system = new FileSystemId("/", "ext4", null);
+    String request = DataEvidence.directory(PATH);
+    cluster.facts("storage1").file(request, new DirectoryState(system, content, 0).text());
+    RunScenario first = new RunScenario(cluster);
+    first.run(
+        context -> {
+          PlanContext hosts = cluster.planContext();
+          InstalledHost server =
+              InstalledHost.listed(context, hosts, hosts.inventory().hosts().get("storage1"));
+          cluster
+              .facts("client1")
+              .file(
+                  InstalledHosts.EVIDENCE, new InstalledHosts(1, List.of(server)).file().content());
+        });
+    assertThat(gone()).as("after a killed first install, or a reset with --limit").isEmpty();
+
+    cluster.facts("storage1").machineId("new");
+    assertThat(gone())
+        .containsExactly(PATH + " " + words + ", but the host had it before it was reinstalled");
+
+    cluster.facts("storage1").file(request, new DirectoryState(system, Content.FILLED, 0).text());
+    assertThat(gone()).as("its disk has survived").isEmpty();
   }
 
   private List<String> gone() {
