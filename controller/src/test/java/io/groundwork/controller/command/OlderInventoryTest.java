@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -182,6 +183,19 @@ class OlderInventoryTest {
     hosts.run(ChangingCommand.RESET);
 
     assertThat(records).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REMOVE_HOST, a b", "RESET, a b c"})
+  void ofTheHostsThatKeepTheirDataOnlyOneThatLeavesTheClusterLosesTheRecord(
+      ChangingCommand command, String keeping) {
+    installBoth();
+    ReviewScenario hosts = with(SECOND);
+    hosts.record("test", Map.of("keeper." + ClusterRecord.DIRECTORIES, List.of("/data/keeper")));
+
+    hosts.run(command);
+
+    assertThat(records).containsOnlyKeys(keeping.split(" "));
   }
 
   @ParameterizedTest

@@ -234,8 +234,10 @@ final class ClusterRecords {
    * Takes uninstalled components out of the records, and deletes those that name nothing else.
    *
    * @param keepsData whether their data stay the cluster's
+   * @param leaves whether the hosts leave a cluster that goes on. They must not take what it
+   *     remembers, such as the renewals of its passwords, into another one
    */
-  void release(IntendedChange.Removal removal, boolean keepsData) {
+  void release(IntendedChange.Removal removal, boolean keepsData, boolean leaves) {
     Map<String, Resource> changes = new TreeMap<>();
     List<Map<String, Resource>> all = new ArrayList<>();
     List<String> further = new ArrayList<>(new ComponentRecords(context).paths());
@@ -258,11 +260,15 @@ final class ClusterRecords {
                   }
                 }
               });
-      if (marks.isEmpty()
-          && (!old.marks().isEmpty()
-              || removal.components().containsAll(context.runInputs().components().keySet()))) {
-        changes.put(host, new File.Reverted(ClusterRecord.PATH, old.file().content()));
+      boolean isGone =
+          marks.isEmpty()
+              && (!old.marks().isEmpty()
+                  || removal.components().containsAll(context.runInputs().components().keySet()));
+      if (isGone || (leaves && isOwn)) {
         all.addAll(RecordFiles.deletions(removal.planContext(), host, further));
+      }
+      if (isGone) {
+        changes.put(host, new File.Reverted(ClusterRecord.PATH, old.file().content()));
       } else if (!marks.equals(old.marks())) {
         changes.put(host, new ClusterRecord(old.name(), old.address(), marks).file());
       }

@@ -51,7 +51,10 @@ record RunRecords(
       if (command != ChangingCommand.HAND_BACK) {
         cluster.apply(List.of(data.release(removal, !change.deletesData())));
       }
-      cluster.release(removal, !change.deletesData() && command != ChangingCommand.HAND_BACK);
+      cluster.release(
+          removal,
+          !change.deletesData() && command != ChangingCommand.HAND_BACK,
+          command == ChangingCommand.REMOVE_HOST);
     }
     cluster.apply(List.of(hosts.removed(target)));
   }
