@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
@@ -224,6 +225,10 @@ final class CredentialChange {
       // Kafka keeps the account of a connector that is not listed, but still exists.
       if (!gone.isEmpty() && ask(Map.of()) instanceof Answer.Tree kafka) {
         gone.removeIf(name -> kafka.data().containsKey(USER + name) && !hasGivenPassword(name));
+      } else {
+        // While Kafka is stopped that is unknown, and the next run counts those that it has
+        // deleted.
+        gone.removeIf(CredentialChange::isOfConnect);
       }
       // Also accounts that only version 1.2.0 has installed. A repeated run counts none twice.
       Stream.concat(removed().stream(), replaced().stream().filter(this::hasGivenPassword))
@@ -235,6 +240,11 @@ final class CredentialChange {
     }
     gone.forEach(name -> numbers.put(prefix + name, installed.account(prefix + name).deleted()));
     return numbers;
+  }
+
+  private static boolean isOfConnect(String name) {
+    return name.equals(ConnectNames.WORKERS_ACCOUNT)
+        || name.startsWith(ConnectNames.ACCOUNT_PREFIX);
   }
 
   private boolean hasGivenPassword(String name) {

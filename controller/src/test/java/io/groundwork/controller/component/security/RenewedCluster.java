@@ -53,6 +53,9 @@ final class RenewedCluster implements NodeQueries {
   /** The hosts whose record the last install has written. */
   final Set<String> recorded = new HashSet<>();
 
+  /** Whether Kafka answers no query before an install. */
+  boolean isStopped;
+
   private final Path folder;
   private final SecurityComponent security = new SecurityComponent();
 
@@ -181,6 +184,9 @@ final class RenewedCluster implements NodeQueries {
 
   @Override
   public Answer ask(String host, NodeQuery.ReadOnly query) {
+    if (isStopped) {
+      return new Answer.Failure("no broker answers", false);
+    }
     return new Answer.Tree(accounts(((KafkaQuery.Accounts) query).passwords()));
   }
 

@@ -270,6 +270,21 @@ class RetiredCredentialsTest {
   }
 
   @Test
+  void anUnlistedConnectorKeepsItsPasswordThroughAnInstallAfterAStop() {
+    cluster.install();
+    Map<String, String> passwords = Map.copyOf(cluster.kafka);
+    cluster.spared.add("connect-shop");
+    cluster.hosts.remove(SHOP);
+    cluster.isStopped = true;
+    cluster.install();
+    cluster.isStopped = false;
+
+    install(SHOP, "{class: Shop}");
+
+    assertThat(changedSince(passwords)).isEmpty();
+  }
+
+  @Test
   void aGivenPasswordIsRefusedOnceItWasReplaced() {
     install(ANN + "/password", "hunter22");
     install(ANN + "/password", "swordfish");
