@@ -14,6 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
@@ -157,7 +158,7 @@ public final class KubernetesKafkaComponent
     if (service.isEmpty()) {
       return new UnlistedWorkload(planContext, NAME, KubernetesKafka.SERVICE).beforeDraining(host);
     }
-    return !host.has(NAME) || controlPlane.isEmpty()
+    return !host.has(KubeNode.NAME) || controlPlane.isEmpty()
         ? List.of()
         : List.of(
             new OtherPodsInSync(

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
@@ -114,7 +115,7 @@ public final class KubernetesZooKeeperComponent
       return new UnlistedWorkload(planContext, NAME, KubernetesZooKeeper.SERVICE)
           .beforeDraining(host);
     }
-    return !host.has(NAME) || controlPlane.isEmpty()
+    return !host.has(KubeNode.NAME) || controlPlane.isEmpty()
         ? List.of()
         : List.of(new OtherMembersServe(controlPlane.get().name(), service.get(), host));
   }

@@ -11,9 +11,7 @@ import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,10 +122,8 @@ class ConnectorSecretsTest {
 
   @Test
   void aFileOfTheFirstFormatKeepsItsGenerationAndItsBytes() throws IOException {
-    String stored;
-    try (InputStream in = getClass().getResourceAsStream("/connector-secrets-1/shop.properties")) {
-      stored = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    String stored =
+        Files.readString(Path.of("src/test/resources/connector-secrets-1/shop.properties"));
     for (String worker : List.of("c1", "c2")) {
       cluster
           .hosts
