@@ -133,6 +133,12 @@ class RebuildIT {
     KafkaTools.of(lab).run("kafka-topics.sh", "--create --topic alone --replica-assignment 1");
     try {
       lab.asRoot("node2", "systemctl stop kafka; rm -r /var/lib/kafka");
+      assertThat(
+              lab.asRoot(
+                  "node2",
+                  "systemctl start kafka || echo refused; systemctl stop kafka; systemctl reset-failed kafka; journalctl --sync; journalctl -t kafka -n 5"))
+          .startsWith("refused")
+          .contains("data-gone: /var/lib/kafka is gone");
       for (String command : List.of("plan", "start", "restart", "install")) {
         CommandOutput refused = rebuilds.run(command).expectExit(3);
         assertThat(Rebuilds.missingDataFinding(refused, "node2"))
