@@ -15,4 +15,9 @@ public final class ConnectNames {
   public static final String ACCOUNT_PREFIX = "connect-";
 
   private ConnectNames() {}
+
+  /** Checks whether this is the account of the workers, or of a connector. */
+  public static boolean isAccount(String name) {
+    return name.equals(WORKERS_ACCOUNT) || name.startsWith(ACCOUNT_PREFIX);
+  }
 }

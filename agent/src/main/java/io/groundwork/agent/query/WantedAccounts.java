@@ -12,6 +12,7 @@ import java.util.TreeSet;
  * @param subjects for each other user, a digest of the name in its certificate, token or ticket
  * @param rights of all users, see {@link KafkaRight}
  * @param removesOthers whether to remove also the users and ACLs that Groundwork has not created
+ * @param onlyAdds whether all users and ACLs stay, and all passwords except those of Connect
  * @param deletedConnectors the accounts of connectors that the cluster is known not to have
  */
 public record WantedAccounts(
@@ -19,6 +20,7 @@ public record WantedAccounts(
     Map<String, String> subjects,
     List<String> rights,
     boolean removesOthers,
+    boolean onlyAdds,
     List<String> deletedConnectors) {
 
   public WantedAccounts {
@@ -28,7 +30,7 @@ public record WantedAccounts(
   }
 
   public WantedAccounts withDeletedConnectors(List<String> accounts) {
-    return new WantedAccounts(users, subjects, rights, removesOthers, accounts);
+    return new WantedAccounts(users, subjects, rights, removesOthers, onlyAdds, accounts);
   }
 
   /** Returns the names of all users, whatever their login. */

@@ -1,5 +1,7 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.query.KafkaRight;
+import java.util.function.Predicate;
 import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
@@ -30,10 +32,11 @@ import java.util.function.Function;
  * @param brokers host:port of the brokers, separated by commas
  * @param logins the same for clients with a password
  * @param passwords by user, of those who log in with one
- * @param rights of all users, see {@link io.groundwork.agent.query.KafkaRight}
+ * @param rights of all users, see {@link KafkaRight}
  * @param removesOthers whether to remove also the users and rights that others have created
  * @param subjects see {@link WantedAccounts}
  * @param libraries the directories that may have Kafka's jars, for reading Connect's topic
+ * @param onlyAdds see {@link WantedAccounts}
  */
 public record KafkaAccounts(
     String unit,
@@ -43,7 +46,8 @@ public record KafkaAccounts(
     List<String> rights,
     boolean removesOthers,
     Map<String, String> subjects,
-    List<String> libraries)
+    List<String> libraries,
+    boolean onlyAdds)
     implements KafkaResource {
   private static final String GRANTED = "granted";
 
@@ -56,6 +60,21 @@ public record KafkaAccounts(
   public KafkaAccounts {
     rights = List.copyOf(rights);
     libraries = List.copyOf(libraries);
+  }
+
+  /** Creates the accounts of an install, which also takes away. */
+  public KafkaAccounts(String unit, String brokers, String logins, Map<String, String> passwords, List<String> rights, boolean removesOthers, Map<String, String> subjects, List<String> libraries) {
+    this(unit, brokers, logins, passwords, rights, removesOthers, subjects, libraries, false);
+  }
+
+  /** Returns only these accounts, as a change that takes nothing away. */
+  public KafkaAccounts adding(Predicate<String> users) {
+    Map<String, String> ownPasswords = new TreeMap<>(passwords);
+    ownPasswords.keySet().removeIf(users.negate());
+    Map<String, String> ownSubjects = new TreeMap<>(subjects);
+    ownSubjects.keySet().removeIf(users.negate());
+    List<String> ownRights = rights.stream().filter(each -> users.test(KafkaRight.parse(each).user())).toList();
+    return new KafkaAccounts(unit, brokers, logins, ownPasswords, ownRights, false, ownSubjects, libraries, true);
   }
 
   /** What the cluster says about the accounts, and the accounts as a change must name them. */
@@ -82,11 +101,18 @@ public record KafkaAccounts(
       return drift.drift();
     }
     Map<String, String> present = tree.data();
+    if (onlyAdds) {
+      passwords.keySet().stream()
+          .filter(user -> !ConnectNames.isAccount(user))
+          .map(user -> KafkaQuery.Accounts.USER + user)
+          .filter(present::containsKey)
+          .forEach(wanted::remove);
+    }
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
     if (removesOthers) {
       present.forEach(
           (what, state) -> drift.compare(what, state, wanted.getOrDefault(what, REMOVED)));
-    } else if (!wanted.keySet().containsAll(present.keySet())) {
+    } else if (!onlyAdds && !wanted.keySet().containsAll(present.keySet())) {
       try {
         for (String what : review(node::ask).review().takenAway()) {
           drift.compare(what, GRANTED, REMOVED);
@@ -107,7 +133,10 @@ public record KafkaAccounts(
   public Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
     List<String> users = passwords.keySet().stream().sorted().toList();
     Reviewed first =
-        review(cluster, new WantedAccounts(users, subjects, rights, removesOthers, List.of()));
+        review(cluster, new WantedAccounts(users, subjects, rights, removesOthers, onlyAdds, List.of()));
+    if (onlyAdds) {
+      return first;
+    }
     List<String> deleted = new ArrayList<>(first.review().unlistedServices());
     deleted.remove(ConnectNames.WORKERS_ACCOUNT);
     if (!deleted.isEmpty()) {

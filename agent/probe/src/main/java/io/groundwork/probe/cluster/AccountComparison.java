@@ -1,5 +1,6 @@
 package io.groundwork.probe.cluster;
 
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
@@ -113,6 +114,12 @@ final class AccountComparison {
     rights.forEach(acl -> entries.add(AccountRecord.granted(AclBindings.user(acl), acl)));
     withPassword.forEach(user -> entries.add(AccountRecord.password(user)));
     wanted.subjects().forEach((user, digest) -> entries.add(AccountRecord.subject(user, digest)));
+    if (wanted.onlyAdds()) {
+      // Only a change that knows all users can tell what is older than a new record.
+      entries.remove(AccountRecord.BEGUN);
+      entries.addAll(record.entries());
+      return entries;
+    }
     Stream.concat(unexplainedAcls().map(AclBindings::user), olderPasswords())
         .forEach(user -> entries.add(AccountRecord.older(user)));
     inUse.forEach(user -> entries.addAll(record.entriesOf(user)));
@@ -133,12 +140,21 @@ final class AccountComparison {
   }
 
   private boolean isRemoved(AclBinding acl) {
-    return wanted.removesOthers() || (isRecorded(acl) && !inUse.contains(AclBindings.user(acl)));
+    return wanted.removesOthers() || (isRecorded(acl) && !isSpared(AclBindings.user(acl)));
   }
 
   private boolean isRemoved(String user) {
     return wanted.removesOthers()
-        || (record.has(AccountRecord.password(user)) && !inUse.contains(user));
+        || (record.has(AccountRecord.password(user)) && !isSpared(user));
+  }
+
+  private boolean isSpared(String user) {
+    return wanted.onlyAdds() || inUse.contains(user);
+  }
+
+  /** Checks whether a user's present password stays, whichever one is wanted. */
+  boolean keepsPassword(String user) {
+    return wanted.onlyAdds() && stored.passwords().containsKey(user) && !ConnectNames.isAccount(user);
   }
 
   /** Returns what these users will be allowed beyond the inventory. */

@@ -111,9 +111,7 @@ public final class KafkaAccountChanges {
     unlisted.removeAll(wanted.all());
     unlisted.removeAll(wanted.deletedConnectors());
     unlisted.removeIf(
-        user ->
-            !user.equals(ConnectNames.WORKERS_ACCOUNT)
-                && !user.startsWith(ConnectNames.ACCOUNT_PREFIX));
+        user -> !ConnectNames.isAccount(user));
     return unlisted.isEmpty()
             || wanted.users().contains(ConnectNames.WORKERS_ACCOUNT)
             || hasConfigTopic()
@@ -140,7 +138,7 @@ public final class KafkaAccountChanges {
     AccountRecord record = stored.record();
     Set<AclBinding> entries = comparison.wantedRecord();
     create(entries.stream().filter(e -> !record.has(e) && !e.equals(AccountRecord.BEGUN)).toList());
-    if (!record.has(AccountRecord.BEGUN)) {
+    if (!record.has(AccountRecord.BEGUN) && entries.contains(AccountRecord.BEGUN)) {
       create(List.of(AccountRecord.BEGUN));
     }
     create(comparison.missingAcls());
@@ -153,6 +151,7 @@ public final class KafkaAccountChanges {
             (user, password) ->
                 passwords.add(
                     new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
+    passwords.removeIf(each -> comparison.keepsPassword(each.user()));
     alter(passwords);
     delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
     return new Answer.Text("changed users and rights");

@@ -5,6 +5,7 @@ import static io.groundwork.probe.cluster.Listing.removing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.TreeMap;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
@@ -231,5 +232,27 @@ class TakenAwayRightsTest {
 
     cluster.install(removing());
     assertThat(cluster.all()).containsExactly(AccountRecord.BEGUN);
+  }
+
+  @Test
+  void aChangeThatOnlyAddsLeavesTheRestToTheNextInstall() throws Exception {
+    cluster.install(keeping(ADMIN, "ann"));
+
+    cluster.install(Listing.removing(READER, WORKERS).adding("kafka-connect"::equals));
+
+    assertThat(cluster.rights()).containsExactlyInAnyOrder(ADMIN, WORKERS);
+    assertThat(cluster.passwords).containsOnlyKeys("ops", "ann", "kafka-connect");
+    assertThat(cluster.review(keeping(READER, WORKERS)).takenAway()).containsExactly("user ann", ADMIN);
+  }
+
+  @Test
+  void aChangeThatOnlyAddsCreatesLostUsersAndReplacesNoPassword() throws Exception {
+    cluster.passwords.put("ann", new TreeMap<>(Map.of(ScramMechanism.SCRAM_SHA_512, 4097)));
+
+    cluster.install(keeping(READER, "ann").adding(user -> true));
+
+    assertThat(cluster.rights()).containsExactly(READER);
+    assertThat(cluster.passwords).containsOnlyKeys("ops", "ann");
+    assertThat(cluster.passwords.get("ann")).isEqualTo(Map.of(ScramMechanism.SCRAM_SHA_512, 4097));
   }
 }

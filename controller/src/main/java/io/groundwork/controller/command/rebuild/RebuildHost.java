@@ -1,5 +1,9 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
@@ -160,6 +164,13 @@ final class RebuildHost {
     public boolean isEmpty() {
       return !plan.hasDrift() || serves(plan);
     }
+
+    @Override
+    public List<Finding> ownFindings() {
+      boolean isBroker = plan.phaseList().phases().stream()
+          .anyMatch(each -> each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
+      return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
+    }
   }
 
   /**
@@ -174,9 +185,11 @@ final class RebuildHost {
     List<Phase> all =
         PhaseList.of(context, planContext, others, context.runInputs().components().keySet())
             .phases();
-    List<String> edits =
-        ChangeSummary.of(
-            new Planner(context).plan(new PhaseList(TopicPhases.leaveTopics(all)), planContext));
+    if (all.stream().anyMatch(ClusterAccounts::changesAccounts)) {
+      context.note(null, "", "rebuild leaves edits of users and ACLs to the next install");
+    }
+    List<Phase> own = ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all));
+    List<String> edits = ChangeSummary.of(new Planner(context).plan(new PhaseList(own), planContext));
     if (edits.isEmpty()) {
       return List.of();
     }
@@ -205,7 +218,7 @@ final class RebuildHost {
         PhaseList.of(context, planContext, Set.of(host.name()), context.selectedComponents())
             .phases();
     List<Phase> phases = new ArrayList<>();
-    for (Phase phase : TopicPhases.leaveTopics(all)) {
+    for (Phase phase : ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all))) {
       phases.add(
           phase.withPolicy(
               phase.rollingRestartPolicy() == null

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command.remove;
 
+import java.util.function.Predicate;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.controller.component.MemberExit;
@@ -35,14 +37,8 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
 
   /** Reports that plan, and returns the sentence for the question that names its changes. */
   List<String> announce(ClusterPlan plan, boolean dryRun) {
-    List<Phase> topics =
-        PhaseList.of(context, planContext).phases().stream()
-            .filter(TopicPhases::changesTopics)
-            .toList();
-    if (plan(new PhaseList(topics)).hasDrift()) {
-      String text = "topics differ from the inventory; remove leaves them to the next install";
-      context.note(null, HostRemoval.KAFKA, text);
-    }
+    noteLeft("topics", TopicPhases::changesTopics);
+    noteLeft("users or ACLs", ClusterAccounts::changesAccounts);
     List<String> changes = ChangeSummary.of(plan);
     changes.forEach(each -> context.note(null, "", "the removal also changes " + each));
     if (dryRun) {
@@ -51,6 +47,14 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
     return changes.isEmpty()
         ? List.of()
         : List.of("The hosts that stay will change: " + String.join("; ", changes) + ".");
+  }
+
+  private void noteLeft(String what, Predicate<Phase> changesThem) {
+    List<Phase> phases = PhaseList.of(context, planContext).phases().stream().filter(changesThem).toList();
+    if (plan(new PhaseList(phases)).hasDrift()) {
+      String text = what + " differ from the inventory; remove leaves them to the next install";
+      context.note(null, HostRemoval.KAFKA, text);
+    }
   }
 
   /** Takes the leaving host out of a cluster, if that can do without it. */
@@ -118,8 +122,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   }
 
   private PhaseList phases(Set<String> only) {
-    return new PhaseList(
-        TopicPhases.leaveTopics(
-            PhaseList.of(context, planContext, context.changeableHosts(), only).phases()));
+    List<Phase> all = PhaseList.of(context, planContext, context.changeableHosts(), only).phases();
+    return new PhaseList(ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all)));
   }
 }

@@ -1,5 +1,7 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
@@ -140,7 +142,12 @@ public final class RemoveOperation implements Operation {
   /** What a removal changes on the hosts that stay, and uninstalls from the one that leaves. */
   private record Departure(
       ClusterPlan plan, @Nullable Removal removal, @Nullable Outage outage, boolean deletesData)
-      implements IntendedChange {}
+      implements IntendedChange {
+    @Override
+    public List<Finding> ownFindings() {
+      return Credentials.refuseUnlistedCertificates(plan.planContext());
+    }
+  }
 
   private LeavingHost connect(RunContext context) {
     if (removeOptions.dataDeletionConsent() != null) {

@@ -71,6 +71,11 @@ final class CredentialChange {
     return accounts.isPresent();
   }
 
+  /** Checks whether the plan gives Kafka exactly the inventory's users, as only install does. */
+  boolean setsAllPasswords() {
+    return accounts.filter(each -> !((KafkaAccounts) each.resource()).onlyAdds()).isPresent();
+  }
+
   /** Returns the hosts on which the plan has a component. */
   Set<String> hostsWith(String component) {
     return plan.stream()
@@ -176,10 +181,17 @@ final class CredentialChange {
     }
     Set<String> kinds = new TreeSet<>();
     used.forEach(each -> kinds.add(kind(each)));
-    if (setsPasswords()) {
+    if (setsAllPasswords()) {
       numbers.putAll(numbers(Login.PASSWORD));
       used.addAll(givenPasswords().values());
       kinds.add(GIVEN);
+    } else if (accounts.isPresent()) {
+      for (String name : ((KafkaAccounts) accounts.get().resource()).passwords().keySet()) {
+        UserSettings account = listed.get(name);
+        if (account != null && Credentials.isComputed(account)) {
+          numbers.put(CredentialRecord.key(Login.PASSWORD, name), credentials.numbers(name, account));
+        }
+      }
     }
     if (kinds.contains(SIGNER) && !hostsWith(EncryptedServices.BROKER).isEmpty()) {
       numbers.putAll(numbers(Login.CERTIFICATE));
@@ -228,7 +240,7 @@ final class CredentialChange {
       } else {
         // While Kafka is stopped that is unknown, and the next run counts those that it has
         // deleted.
-        gone.removeIf(CredentialChange::isOfConnect);
+        gone.removeIf(ConnectNames::isAccount);
       }
       // Also accounts that only version 1.2.0 has installed. A repeated run counts none twice.
       Stream.concat(removed().stream(), replaced().stream().filter(this::hasGivenPassword))
@@ -240,11 +252,6 @@ final class CredentialChange {
     }
     gone.forEach(name -> numbers.put(prefix + name, installed.account(prefix + name).deleted()));
     return numbers;
-  }
-
-  private static boolean isOfConnect(String name) {
-    return name.equals(ConnectNames.WORKERS_ACCOUNT)
-        || name.startsWith(ConnectNames.ACCOUNT_PREFIX);
   }
 
   private boolean hasGivenPassword(String name) {

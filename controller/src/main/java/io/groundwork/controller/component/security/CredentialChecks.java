@@ -24,7 +24,7 @@ import java.util.TreeSet;
  */
 final class CredentialChecks {
 
-  private static final String CHECK = "retired-credentials";
+  static final String CHECK = "retired-credentials";
   private static final String SCOPE_CHECK = "renewal-scope";
 
   /** How many higher renewals are tried for an account that has no record yet. */

@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.security;
 
+import java.util.TreeSet;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.PlanContext;
@@ -101,6 +103,33 @@ public final class Credentials {
         .filter(host -> host.has(SecuritySettings.NAME))
         .map(host -> SecuritySettings.of(host).users())
         .orElse(Map.of());
+  }
+
+  /**
+   * Refuses an inventory that lacks a user with a certificate, for a command that must take no user
+   * away. Brokers accept such users from their files, which the command writes.
+   */
+  public static List<Finding> refuseUnlistedCertificates(PlanContext planContext) {
+    if (!SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
+      return List.of();
+    }
+    String prefix = CredentialRecord.key(Login.CERTIFICATE, "");
+    Set<String> keys = new TreeSet<>();
+    of(planContext).installed.accounts().forEach((key, each) -> {
+      if (key.startsWith(prefix) && each.exists()) {
+        keys.add(key);
+      }
+    });
+    users(planContext.inventory()).forEach((name, user) -> keys.remove(CredentialRecord.key(user.login(), name)));
+    return keys.stream()
+        .map(key -> key.substring(prefix.length()))
+        .map(name -> Finding.error(
+            null,
+            CredentialChecks.CHECK,
+            "the user " + name + " logs in with a certificate, but not in this inventory",
+            "this command would lock that certificate out for good, which only install may do",
+            "Restore security.users." + name + " with login: certificate. To delete the user, run install."))
+        .toList();
   }
 
   CredentialRecord installed() {

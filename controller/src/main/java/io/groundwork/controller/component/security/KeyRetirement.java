@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
@@ -165,12 +166,13 @@ public final class KeyRetirement implements LiveStages {
     }
   }
 
-  /** Plans the components that have keys, without their topics. */
+  /** Plans the components that have keys, without their topics and accounts. */
   private PlannedPhases plan(ClusterKeys keys, PlanContext planContext) {
     return run.plan(
         planContext,
         run.phases(planContext, Set.copyOf(keys.members()), keys.services()).stream()
             .map(phase -> isForTopics(phase) ? phase.with(Map.of()) : phase)
+            .filter(phase -> !phase.has(KafkaAccounts.class))
             .toList());
   }
 

@@ -201,7 +201,7 @@ public final class SecurityComponent implements Component, RecordKeeper {
       return Map.of();
     }
     CredentialChange change = new CredentialChange(planContext, plan, nodeQueries);
-    if (change.setsPasswords()) {
+    if (change.setsAllPasswords()) {
       AuthorityFolder.of(inventory).noteRenewals(inventory.cluster(), change.beyondInventory());
     }
     return change.records(change.next());

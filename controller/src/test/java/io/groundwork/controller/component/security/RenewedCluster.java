@@ -2,6 +2,7 @@ package io.groundwork.controller.component.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -55,6 +56,9 @@ final class RenewedCluster implements NodeQueries {
 
   /** Whether Kafka answers no query before an install. */
   boolean isStopped;
+
+  /** Whether the run is that of remove or rebuild. */
+  boolean leavesAccounts;
 
   private final Path folder;
   private final SecurityComponent security = new SecurityComponent();
@@ -125,7 +129,8 @@ final class RenewedCluster implements NodeQueries {
     PlanContext planContext = hosts.planContext();
     List<Planned> plan = new ArrayList<>();
     for (String component : List.of("kafka", "kafka-connect")) {
-      for (Phase phase : PlanContextBuilder.component(component).phases(planContext)) {
+      List<Phase> all = PlanContextBuilder.component(component).phases(planContext);
+      for (Phase phase : leavesAccounts ? ClusterAccounts.leaveToInstall(planContext, all) : all) {
         phase
             .resourcesByHost()
             .forEach(
@@ -149,6 +154,7 @@ final class RenewedCluster implements NodeQueries {
                   drift.compare(
                       "user " + name, present.getOrDefault("user " + name, ""), "granted"));
       kafka.keySet().stream()
+          .filter(name -> !accounts.onlyAdds())
           .filter(name -> !accounts.passwords().containsKey(name) && !spared.contains(name))
           .forEach(name -> drift.compare("user " + name, "granted", KafkaAccounts.REMOVED));
     }
@@ -158,7 +164,7 @@ final class RenewedCluster implements NodeQueries {
   private void apply(Planned planned) {
     String host = planned.host();
     if (planned.resource() instanceof KafkaAccounts accounts) {
-      kafka.keySet().retainAll(spared);
+      kafka.keySet().removeIf(name -> !accounts.onlyAdds() && !spared.contains(name));
       kafka.putAll(accounts.passwords());
     } else if (planned.resource() instanceof File file) {
       files.put(host + file.path(), file.content());

@@ -452,4 +452,48 @@ class RetiredCredentialsTest {
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("node2: /var/lib/groundwork/credentials");
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void removeAndRebuildRetireNoPasswordThatAnOlderFileLacks(boolean isStopped) {
+    String all = "{ann: {}, bob: {password: the-first-secret}, app: {login: certificate}}";
+    install(SECURITY + "/users", all);
+    Map<String, String> before = Map.copyOf(cluster.kafka);
+
+    cluster.leavesAccounts = true;
+    cluster.isStopped = isStopped;
+    install(SECURITY + "/users", "{app: {login: certificate}}");
+    assertThat(cluster.kafka).isEqualTo(before);
+
+    cluster.leavesAccounts = false;
+    cluster.isStopped = false;
+    assertThat(install(SECURITY + "/users", all)).isEmpty();
+    assertThat(cluster.kafka).isEqualTo(before);
+  }
+
+  @Test
+  void removeStillRenewsWhatAWorkerHeldAndOnlyThat() {
+    cluster.install();
+    Map<String, String> before = Map.copyOf(cluster.kafka);
+
+    cluster.leavesAccounts = true;
+    cluster.hosts.set(ANN + "/renewal", "2");
+    install(SECURITY + "/renewal", "2");
+
+    assertThat(changedSince(before)).isEqualTo(SERVICES);
+  }
+
+  @Test
+  void removeAndRebuildRefuseAFileThatLacksAUserWithACertificate() {
+    cluster.install();
+    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext())).isEmpty();
+
+    cluster.hosts.set(SECURITY + "/users", "{ann: {}}");
+    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext()))
+        .singleElement()
+        .satisfies(each -> assertThat(each.action()).contains("Restore security.users.app"));
+
+    cluster.install();
+    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext())).isEmpty();
+  }
 }

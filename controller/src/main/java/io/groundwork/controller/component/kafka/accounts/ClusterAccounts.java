@@ -63,6 +63,42 @@ public final class ClusterAccounts {
         .withGates(List.of(new ListedAccounts(brokers, listed, accounts.removesOthers())));
   }
 
+  /**
+   * Returns the same phases for a command other than install: they delete no user and no ACL, and
+   * change no user's password. Services get their accounts, because their files follow the
+   * inventory. Users do only if no broker serves, so that the cluster may have lost them.
+   */
+  public static List<Phase> leaveToInstall(PlanContext planContext, List<Phase> phases) {
+    return phases.stream()
+        .map(phase -> changesAccounts(phase) ? onlyAdding(planContext, phase) : phase)
+        .toList();
+  }
+
+  /** Checks whether this is the {@link #phase}, also if the run has emptied it. */
+  public static boolean changesAccounts(Phase phase) {
+    return phase.has(KafkaAccounts.class)
+        || phase.gates().stream().anyMatch(ListedAccounts.class::isInstance);
+  }
+
+  private static Phase onlyAdding(PlanContext planContext, Phase phase) {
+    Set<String> services = ServiceAccounts.with(Map.of(), planContext.inventory()).keySet();
+    boolean mayBeLost =
+        Brokers.of(planContext).stream()
+            .flatMap(each -> each.reachable().stream())
+            .noneMatch(each -> each.process().isListening());
+    Map<String, List<Resource>> work = new TreeMap<>();
+    phase.resourcesByHost().forEach((host, resources) -> {
+      for (Resource each : resources) {
+        if (each instanceof KafkaAccounts all) {
+          work.put(host, List.of(all.adding(user -> mayBeLost || services.contains(user))));
+        }
+      }
+    });
+    return phase.with(work).withGates(phase.gates().stream()
+        .map(gate -> gate instanceof ListedAccounts listed ? new ListedAccounts(listed.brokers(), listed.listed(), false) : gate)
+        .toList());
+  }
+
   KafkaAccounts resource() {
     Map<String, String> passwords = new TreeMap<>();
     Map<String, String> subjects = new TreeMap<>();
