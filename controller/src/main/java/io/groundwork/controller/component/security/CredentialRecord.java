@@ -1,19 +1,24 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The record, on every host, of the passwords and keys that the cluster has and had. All its values
@@ -73,7 +78,25 @@ record CredentialRecord(
     return planContext.once(READ);
   }
 
+  /**
+   * A host that was reset keeps its record with its data. That record does not count if the other
+   * hosts show that it is another cluster's: by their cluster's name, or by sharing no key with it.
+   */
   private static CredentialRecord read(PlanContext planContext) {
+    String cluster = planContext.inventory().cluster();
+    Predicate<Facts> hasName =
+        facts -> owner(facts).filter(each -> each.name().equals(cluster)).isPresent();
+    Predicate<Facts> isReset =
+        facts -> owner(facts).filter(ClusterRecord::hasOnlyKeptData).isPresent();
+    boolean isNameKnown = planContext.facts().values().stream().anyMatch(hasName);
+    CredentialRecord installed =
+        read(planContext, isReset.negate()).stream().reduce(NONE, CredentialRecord::and);
+    return read(planContext, isReset.and(facts -> !isNameKnown || hasName.test(facts))).stream()
+        .filter(each -> !each.hasOtherKeysThan(installed))
+        .reduce(installed, CredentialRecord::and);
+  }
+
+  private static List<CredentialRecord> read(PlanContext planContext, Predicate<Facts> hosts) {
     Set<String> seen = new HashSet<>();
     List<CredentialRecord> all = new ArrayList<>();
     planContext
@@ -81,11 +104,22 @@ record CredentialRecord(
         .forEach(
             (host, facts) -> {
               FileFact file = facts.files().get(EVIDENCE);
-              if (file != null && seen.add(file.content())) {
+              if (file != null && hosts.test(facts) && seen.add(file.content())) {
                 all.add(parse(host + ": " + PATH, file.content()));
               }
             });
-    return all.stream().reduce(NONE, CredentialRecord::and);
+    return all;
+  }
+
+  private static Optional<ClusterRecord> owner(Facts facts) {
+    return Optional.ofNullable(ClusterRecord.of(facts));
+  }
+
+  private boolean hasOtherKeysThan(CredentialRecord other) {
+    return !used.isEmpty()
+        && !other.used.isEmpty()
+        && Stream.concat(used.stream(), retired.stream())
+            .noneMatch(each -> other.used.contains(each) || other.retired.contains(each));
   }
 
   /**

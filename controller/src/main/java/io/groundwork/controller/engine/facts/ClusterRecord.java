@@ -67,6 +67,11 @@ public record ClusterRecord(
         marks);
   }
 
+  /** Checks whether the host was reset, and has kept its data. */
+  public boolean hasOnlyKeptData() {
+    return !marks.isEmpty() && marks.keySet().stream().allMatch(key -> key.endsWith(KEPT));
+  }
+
   /** Returns the file with this record. */
   public File file() {
     Map<String, String> lines = new TreeMap<>(Map.of("name", name, "address", address));

@@ -123,8 +123,7 @@ final class ClusterRecords {
    */
   private static boolean isClaimed(
       ClusterRecord record, Map<String, List<String>> wanted, Facts facts) {
-    if (record.marks().isEmpty()
-        || !record.marks().keySet().stream().allMatch(k -> k.endsWith(KEPT))) {
+    if (!record.hasOnlyKeptData()) {
       return true;
     }
     List<String> kept = record.marks().values().stream().flatMap(List::stream).toList();
