@@ -1,7 +1,5 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.query.KafkaRight;
-import java.util.function.Predicate;
 import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
@@ -11,6 +9,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.WantedAccounts;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The users of a Kafka cluster, and their rights. Passwords cannot be read back, so each user of
@@ -63,7 +63,15 @@ public record KafkaAccounts(
   }
 
   /** Creates the accounts of an install, which also takes away. */
-  public KafkaAccounts(String unit, String brokers, String logins, Map<String, String> passwords, List<String> rights, boolean removesOthers, Map<String, String> subjects, List<String> libraries) {
+  public KafkaAccounts(
+      String unit,
+      String brokers,
+      String logins,
+      Map<String, String> passwords,
+      List<String> rights,
+      boolean removesOthers,
+      Map<String, String> subjects,
+      List<String> libraries) {
     this(unit, brokers, logins, passwords, rights, removesOthers, subjects, libraries, false);
   }
 
@@ -73,8 +81,10 @@ public record KafkaAccounts(
     ownPasswords.keySet().removeIf(users.negate());
     Map<String, String> ownSubjects = new TreeMap<>(subjects);
     ownSubjects.keySet().removeIf(users.negate());
-    List<String> ownRights = rights.stream().filter(each -> users.test(KafkaRight.parse(each).user())).toList();
-    return new KafkaAccounts(unit, brokers, logins, ownPasswords, ownRights, false, ownSubjects, libraries, true);
+    List<String> ownRights =
+        rights.stream().filter(each -> users.test(KafkaRight.parse(each).user())).toList();
+    return new KafkaAccounts(
+        unit, brokers, logins, ownPasswords, ownRights, false, ownSubjects, libraries, true);
   }
 
   /** What the cluster says about the accounts, and the accounts as a change must name them. */
@@ -133,7 +143,9 @@ public record KafkaAccounts(
   public Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
     List<String> users = passwords.keySet().stream().sorted().toList();
     Reviewed first =
-        review(cluster, new WantedAccounts(users, subjects, rights, removesOthers, onlyAdds, List.of()));
+        review(
+            cluster,
+            new WantedAccounts(users, subjects, rights, removesOthers, onlyAdds, List.of()));
     if (onlyAdds) {
       return first;
     }

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Runs commands on a cluster whose host c has recorded a directory on the disk /data. */
@@ -197,10 +198,35 @@ class MissingDataTest {
   }
 
   @Test
-  void movedDoesNotAcceptAnEmptyDirectory() {
+  void movedDoesNotAcceptAnEmptyMountPoint() {
+    now(SYSTEM, Content.EMPTY);
+    install("--moved", NAME);
+    assertRefused("--lose " + NAME);
+  }
+
+  @Test
+  void movedDoesNotAcceptAnEmptyDirectoryOfAService() {
+    record(Kind.STORE);
     now(COPY, Content.EMPTY);
     install("--moved", NAME);
     assertRefused("--lose " + NAME);
+  }
+
+  @Test
+  void movedAcceptsAnEmptyVolumeOfACopiedSystemAfterAQuestion() {
+    scenario.keeper.dataKind = Kind.VOLUME;
+    DirectoryState original = new DirectoryState(SYSTEM, Content.EMPTY, 3);
+    setRecord(DataRecord.NONE.with("keeper", declared().directory(), original).text());
+    now(SYSTEM, Content.EMPTY);
+    install();
+    assertRefused("was replaced by an empty directory", "--moved " + NAME);
+
+    scenario.run.events.clear();
+    install("--moved", NAME);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(scenario.questions).singleElement().asString().contains(NAME + " is empty");
+    assertThat(recordChanges().get(0))
+        .isEqualTo(new RecordedData(List.of(declared()), List.of(), List.of(PATH)));
   }
 
   @Test
@@ -291,6 +317,37 @@ class MissingDataTest {
 
     scenario.lost = Set.of("orders");
     scenario.run(ChangingCommand.REBUILD);
+    assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RESET", "REMOVE_HOST"})
+  void dataOnADiskThatIsNotMountedDoesNotCountAsDeleted(ChangingCommand command) {
+    now(SYSTEM, Content.MISSING);
+    scenario.deletesData = true;
+    scenario.run(command);
+    assertRefused("would come back", "Mount the disk", "--lose " + NAME);
+  }
+
+  @Test
+  void aDeletionGoesOnWithoutADiskThatIsGoneForGood() {
+    now(SYSTEM, Content.MISSING);
+    scenario.deletesData = true;
+    scenario.lost = Set.of(NAME);
+    scenario.run(ChangingCommand.RESET);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(scenario.run.events(Finding.class))
+        .anyMatch(each -> each.why().contains("does not delete"));
+    assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClusterStartsAgainAfterItsDiskWasEmptiedOrReplaced(boolean isReplaced) {
+    now(isReplaced ? COPY : DISK, Content.MISSING);
+    scenario.deletesData = true;
+    scenario.run(ChangingCommand.RESET);
+    assertThat(scenario.errors()).isEmpty();
     assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
   }
 }

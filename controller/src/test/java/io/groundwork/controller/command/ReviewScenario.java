@@ -208,7 +208,8 @@ final class ReviewScenario {
           new RebalanceOperation(
               new RebalanceOperation.RebalanceOptions(
                   1, RebalanceOperation.Measure.replicas, dryRun, consent));
-      case REMOVE_HOST -> new RemoveOperation(new RemoveOptions("c", 1, dryRun, deletion, consent));
+      case REMOVE_HOST ->
+          new RemoveOperation(new RemoveOptions("c", 1, dryRun, deletion, consent)).losing(lost);
       case REMOVE_DEAD_HOST ->
           RemoveOperation.ofDeadHost(
               new RemoveOptions("c", 1, dryRun, null, consent), host -> Optional.empty());
@@ -223,7 +224,8 @@ final class ReviewScenario {
               new RebuildOptions(
                   "c", FakeHostKeys.NEW, deletesData ? Set.of("orders") : lost, dryRun, consent),
               trustedKeys());
-      case RESET -> new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent);
+      case RESET ->
+          new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent).losing(lost);
       case HAND_BACK -> new ResetOperation(!dryRun, null, true, consent);
     };
   }

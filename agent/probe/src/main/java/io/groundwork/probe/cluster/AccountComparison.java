@@ -1,7 +1,7 @@
 package io.groundwork.probe.cluster;
 
-import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.AccountReview;
+import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.WantedAccounts;
@@ -144,8 +144,7 @@ final class AccountComparison {
   }
 
   private boolean isRemoved(String user) {
-    return wanted.removesOthers()
-        || (record.has(AccountRecord.password(user)) && !isSpared(user));
+    return wanted.removesOthers() || (record.has(AccountRecord.password(user)) && !isSpared(user));
   }
 
   private boolean isSpared(String user) {
@@ -154,7 +153,9 @@ final class AccountComparison {
 
   /** Checks whether a user's present password stays, whichever one is wanted. */
   boolean keepsPassword(String user) {
-    return wanted.onlyAdds() && stored.passwords().containsKey(user) && !ConnectNames.isAccount(user);
+    return wanted.onlyAdds()
+        && stored.passwords().containsKey(user)
+        && !ConnectNames.isAccount(user);
   }
 
   /** Returns what these users will be allowed beyond the inventory. */

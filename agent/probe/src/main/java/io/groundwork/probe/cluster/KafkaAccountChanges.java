@@ -110,8 +110,7 @@ public final class KafkaAccountChanges {
     Set<String> unlisted = stored.ownUsers();
     unlisted.removeAll(wanted.all());
     unlisted.removeAll(wanted.deletedConnectors());
-    unlisted.removeIf(
-        user -> !ConnectNames.isAccount(user));
+    unlisted.removeIf(user -> !ConnectNames.isAccount(user));
     return unlisted.isEmpty()
             || wanted.users().contains(ConnectNames.WORKERS_ACCOUNT)
             || hasConfigTopic()

@@ -5,12 +5,12 @@ import static io.groundwork.probe.cluster.Listing.removing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.TreeMap;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -242,7 +242,8 @@ class TakenAwayRightsTest {
 
     assertThat(cluster.rights()).containsExactlyInAnyOrder(ADMIN, WORKERS);
     assertThat(cluster.passwords).containsOnlyKeys("ops", "ann", "kafka-connect");
-    assertThat(cluster.review(keeping(READER, WORKERS)).takenAway()).containsExactly("user ann", ADMIN);
+    assertThat(cluster.review(keeping(READER, WORKERS)).takenAway())
+        .containsExactly("user ann", ADMIN);
   }
 
   @Test

@@ -1,9 +1,5 @@
 package io.groundwork.controller.command.rebuild;
 
-import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.Credentials;
-import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
@@ -14,7 +10,10 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.MountStage;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
@@ -30,6 +29,7 @@ import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -167,8 +167,11 @@ final class RebuildHost {
 
     @Override
     public List<Finding> ownFindings() {
-      boolean isBroker = plan.phaseList().phases().stream()
-          .anyMatch(each -> each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
+      boolean isBroker =
+          plan.phaseList().phases().stream()
+              .anyMatch(
+                  each ->
+                      each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
       return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
     }
   }
@@ -189,7 +192,8 @@ final class RebuildHost {
       context.note(null, "", "rebuild leaves edits of users and ACLs to the next install");
     }
     List<Phase> own = ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all));
-    List<String> edits = ChangeSummary.of(new Planner(context).plan(new PhaseList(own), planContext));
+    List<String> edits =
+        ChangeSummary.of(new Planner(context).plan(new PhaseList(own), planContext));
     if (edits.isEmpty()) {
       return List.of();
     }

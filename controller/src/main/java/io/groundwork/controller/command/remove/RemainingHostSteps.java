@@ -1,12 +1,11 @@
 package io.groundwork.controller.command.remove;
 
-import java.util.function.Predicate;
-import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageRunner;
@@ -20,6 +19,7 @@ import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Performs the steps of the remaining hosts when a host leaves their clusters. Each step changes
@@ -50,7 +50,8 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   }
 
   private void noteLeft(String what, Predicate<Phase> changesThem) {
-    List<Phase> phases = PhaseList.of(context, planContext).phases().stream().filter(changesThem).toList();
+    List<Phase> phases =
+        PhaseList.of(context, planContext).phases().stream().filter(changesThem).toList();
     if (plan(new PhaseList(phases)).hasDrift()) {
       String text = what + " differ from the inventory; remove leaves them to the next install";
       context.note(null, HostRemoval.KAFKA, text);

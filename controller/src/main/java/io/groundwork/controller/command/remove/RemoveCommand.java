@@ -8,6 +8,7 @@ import io.groundwork.controller.command.execution.TerminalPrompt;
 import io.groundwork.controller.command.mirror.RemoveMirrorOperation;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.ssh.SshReachability;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -119,10 +120,21 @@ public final class RemoveCommand implements Callable<Integer> {
       description = "Do not ask for confirmation. Required if there is no terminal.")
   private boolean yes;
 
+  @Option(
+      names = "--lose",
+      paramLabel = "HOST:PATH",
+      description =
+          "With --delete-data: go on without the disk of this directory, which is gone for good. May be repeated.")
+  private Set<String> lost = Set.of();
+
   @Override
   public Integer call() {
     CommandExecution commandExecution =
         new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (!lost.isEmpty() && deleteData == null) {
+      return commandExecution.refuse(
+          "--lose needs --delete-data", "Add --delete-data, or remove --lose.");
+    }
     if (mirror != null) {
       return host != null || topic != null || connector != null || gone || deleteData != null
           ? commandExecution.refuse(
@@ -163,7 +175,7 @@ public final class RemoveCommand implements Callable<Integer> {
     return commandExecution.run(
         gone
             ? RemoveOperation.ofDeadHost(removeOptions, new SshReachability())
-            : new RemoveOperation(removeOptions));
+            : new RemoveOperation(removeOptions).losing(lost));
   }
 
   private @Nullable DataDeletionConsent dataDeletionConsent() {

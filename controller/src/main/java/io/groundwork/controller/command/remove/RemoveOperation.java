@@ -1,12 +1,11 @@
 package io.groundwork.controller.command.remove;
 
-import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
 import io.groundwork.controller.engine.Operation;
@@ -18,8 +17,10 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.DataDecisions;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.Target;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
@@ -55,6 +56,8 @@ public final class RemoveOperation implements Operation {
   /** Checks whether a host that is said to be gone answers; null for a host that exists. */
   private final @Nullable HostReachability reachability;
 
+  private DataDecisions decisions = DataDecisions.NONE;
+
   /**
    * The options of a removal.
    *
@@ -86,6 +89,12 @@ public final class RemoveOperation implements Operation {
     return new RemoveOperation(removeOptions, reachability);
   }
 
+  /** Lets the deletion go on without the disks of these directories, each as HOST:PATH. */
+  public RemoveOperation losing(Set<String> directories) {
+    decisions = new DataDecisions(Set.copyOf(directories), Set.of());
+    return this;
+  }
+
   @Override
   public void run(RunContext context) {
     LeavingHost leaving = connect(context);
@@ -97,7 +106,9 @@ public final class RemoveOperation implements Operation {
                 context,
                 reachability == null
                     ? ChangingCommand.REMOVE_HOST
-                    : ChangingCommand.REMOVE_DEAD_HOST)
+                    : ChangingCommand.REMOVE_DEAD_HOST,
+                null,
+                decisions)
             .actingOn(new Target(Set.of(removeOptions.host()), components, deletesData));
     review.identify(leaving.reached());
     List<MemberExit> memberExits = leaving.requireDispensable();

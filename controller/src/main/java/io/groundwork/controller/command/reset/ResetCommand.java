@@ -6,6 +6,7 @@ import io.groundwork.controller.command.execution.TerminalPrompt;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -74,11 +75,24 @@ public final class ResetCommand implements Callable<Integer> {
               + " such as log.retention.hours=72. The refusal names it. May be repeated.")
   private Map<String, String> accepted = new LinkedHashMap<>();
 
+  @Option(
+      names = "--lose",
+      paramLabel = "HOST:PATH",
+      description =
+          "With --delete-data: go on without the disk of this directory, which is gone for good. May be repeated.")
+  private Set<String> lost = Set.of();
+
   @Override
   public Integer call() {
-    return new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL)
-        .run(
-            new ResetOperation(!dryRun, deleteData, !noHandBack, TerminalPrompt.consent(yes))
-                .accepting(accepted));
+    CommandExecution commandExecution =
+        new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
+    if (!lost.isEmpty() && deleteData == null) {
+      return commandExecution.refuse(
+          "--lose needs --delete-data", "Add --delete-data, or remove --lose.");
+    }
+    return commandExecution.run(
+        new ResetOperation(!dryRun, deleteData, !noHandBack, TerminalPrompt.consent(yes))
+            .accepting(accepted)
+            .losing(lost));
   }
 }

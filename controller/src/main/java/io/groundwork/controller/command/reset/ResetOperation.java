@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.plan.ResetPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.DataDecisions;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.InvalidInputException;
@@ -37,6 +38,7 @@ public final class ResetOperation implements Operation {
   private final boolean mayHandBack;
   private final UserConsent consent;
   private Map<String, String> accepted = Map.of();
+  private DataDecisions decisions = DataDecisions.NONE;
 
   /**
    * @param writes false to show the changes only
@@ -55,6 +57,12 @@ public final class ResetOperation implements Operation {
   /** Accepts what these values of the former installation delete in a hand-back, by property. */
   public ResetOperation accepting(Map<String, String> values) {
     accepted = Map.copyOf(values);
+    return this;
+  }
+
+  /** Lets the deletion go on without the disks of these directories, each as HOST:PATH. */
+  public ResetOperation losing(Set<String> directories) {
+    decisions = new DataDecisions(Set.copyOf(directories), Set.of());
     return this;
   }
 
@@ -77,7 +85,11 @@ public final class ResetOperation implements Operation {
             && members.stream().anyMatch(checks::isSelected)
             && members.stream().anyMatch(each -> each.isTaken() || each.runsFormerProcess());
     ChangeReview review =
-        new ChangeReview(context, handsBack ? ChangingCommand.HAND_BACK : ChangingCommand.RESET)
+        new ChangeReview(
+                context,
+                handsBack ? ChangingCommand.HAND_BACK : ChangingCommand.RESET,
+                null,
+                decisions)
             .actingOn(
                 new Target(context.changeableHosts(), context.selectedComponents(), data != null));
     Reset reset = review.require(planContext, hosts -> plan(checks, handsBack));

@@ -189,7 +189,8 @@ final class CredentialChange {
       for (String name : ((KafkaAccounts) accounts.get().resource()).passwords().keySet()) {
         UserSettings account = listed.get(name);
         if (account != null && Credentials.isComputed(account)) {
-          numbers.put(CredentialRecord.key(Login.PASSWORD, name), credentials.numbers(name, account));
+          numbers.put(
+              CredentialRecord.key(Login.PASSWORD, name), credentials.numbers(name, account));
         }
       }
     }

@@ -1,13 +1,12 @@
 package io.groundwork.controller.component.security;
 
-import java.util.TreeSet;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -115,20 +115,29 @@ public final class Credentials {
     }
     String prefix = CredentialRecord.key(Login.CERTIFICATE, "");
     Set<String> keys = new TreeSet<>();
-    of(planContext).installed.accounts().forEach((key, each) -> {
-      if (key.startsWith(prefix) && each.exists()) {
-        keys.add(key);
-      }
-    });
-    users(planContext.inventory()).forEach((name, user) -> keys.remove(CredentialRecord.key(user.login(), name)));
+    of(planContext)
+        .installed
+        .accounts()
+        .forEach(
+            (key, each) -> {
+              if (key.startsWith(prefix) && each.exists()) {
+                keys.add(key);
+              }
+            });
+    users(planContext.inventory())
+        .forEach((name, user) -> keys.remove(CredentialRecord.key(user.login(), name)));
     return keys.stream()
         .map(key -> key.substring(prefix.length()))
-        .map(name -> Finding.error(
-            null,
-            CredentialChecks.CHECK,
-            "the user " + name + " logs in with a certificate, but not in this inventory",
-            "this command would lock that certificate out for good, which only install may do",
-            "Restore security.users." + name + " with login: certificate. To delete the user, run install."))
+        .map(
+            name ->
+                Finding.error(
+                    null,
+                    CredentialChecks.CHECK,
+                    "the user " + name + " logs in with a certificate, but not in this inventory",
+                    "this command would lock that certificate out for good, which only install may do",
+                    "Restore security.users."
+                        + name
+                        + " with login: certificate. To delete the user, run install."))
         .toList();
   }
 

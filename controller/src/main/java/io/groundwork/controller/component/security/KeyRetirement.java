@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.security;
 
-import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaAcceptances;
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.LiveStages;

@@ -56,6 +56,17 @@ public record MissingData(RunContext context, PlanContext hosts) {
       return now.content() == Content.FILLED;
     }
 
+    /** Checks whether the recorded disk is mounted, or another one in its place. */
+    public boolean isAtItsMountPoint() {
+      return recorded != null
+          && recorded.fileSystem().mountPoint().equals(now.fileSystem().mountPoint());
+    }
+
+    /** Checks whether it may be the copy of an export or a volume that had no files. */
+    public boolean mayBeEmptyCopy() {
+      return now.content() == Content.EMPTY && !kind().staysFilled() && isAtItsMountPoint();
+    }
+
     public Finding finding(Level level) {
       return new Finding(host, CHECK, level, seen, why(), action(), false);
     }
@@ -82,6 +93,11 @@ public record MissingData(RunContext context, PlanContext hosts) {
             + lose;
       }
       return mount
+          + (mayBeEmptyCopy()
+              ? "If you have copied it while it was empty: groundwork install --moved "
+                  + name()
+                  + ". "
+              : "")
           + (kind() == Kind.MEMBER
               ? "If the data is lost, stop "
                   + declared.directory().unit()

@@ -287,7 +287,16 @@ public final class ChangeReview {
       case AVAILABILITY -> change.availability(context.sessionPool());
       case CLOCKS -> ClockCorrect.afterReboots(own, plan);
       case DELETION ->
-          change.deletesData() || !losses.isEmpty() ? records.checkDeletion() : List.of();
+          change.deletesData() || !losses.isEmpty() ? checkDeletion(change) : List.of();
     };
+  }
+
+  private List<Finding> checkDeletion(IntendedChange change) {
+    List<Finding> findings = new ArrayList<>(records.checkDeletion());
+    IntendedChange.Removal removal = change.removal();
+    if (removal != null && change.deletesData()) {
+      findings.addAll(dataReview.checkDeletion(removal));
+    }
+    return findings;
   }
 }

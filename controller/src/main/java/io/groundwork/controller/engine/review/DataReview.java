@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.data.RecordedDirectory.Expected;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
@@ -62,12 +63,52 @@ final class DataReview {
         losses.add("The data of " + gone.name() + " is given up.");
       } else if (decisions.moved().contains(gone.name()) && gone.hasFiles()) {
         findings.add(accept(gone, "the files there count as its data from now on", "--moved"));
+      } else if (decisions.moved().contains(gone.name()) && gone.mayBeEmptyCopy()) {
+        findings.add(accept(gone, "it counts as the copy of an empty directory", "--moved"));
+        losses.add(gone.name() + " is empty; any files that it had are given up.");
       } else if (!isMountedBy(plan, gone)) {
         refused.add(gone);
       }
     }
     findings.addAll(missing.findings(refused));
     return findings;
+  }
+
+  /**
+   * Finds the directories that a removal cannot delete, because their file system is not at their
+   * path. Their data would come back with the next mount.
+   */
+  List<Finding> checkDeletion(IntendedChange.Removal removal) {
+    MissingData missing = new MissingData(context, removal.planContext());
+    requireDeclared("--lose", decisions.lost(), missing);
+    return missing.reached().stream()
+        .filter(host -> removal.hosts().contains(host.name()))
+        .flatMap(host -> missing.on(host).stream())
+        .filter(gone -> removal.components().contains(gone.declared().component()))
+        .flatMap(gone -> notDeleted(gone).stream())
+        .toList();
+  }
+
+  private Optional<Finding> notDeleted(GoneDirectory gone) {
+    RecordedDirectory recorded = gone.recorded();
+    if (recorded == null
+        || recorded.expected() == Expected.NOTHING
+        || recorded.fileSystem().isSame(gone.now().fileSystem())) {
+      return Optional.empty();
+    }
+    String why = "--delete-data does not delete what is on that file system";
+    if (decisions.lost().contains(gone.name()) || gone.isAtItsMountPoint()) {
+      String action = "If that disk still exists, erase it yourself.";
+      return Optional.of(Finding.warning(gone.host(), MissingData.CHECK, gone.seen(), why, action));
+    }
+    return Optional.of(
+        Finding.error(
+            gone.host(),
+            MissingData.CHECK,
+            gone.seen(),
+            why + ", so the data would come back with the next mount",
+            "Mount the disk, and run the command again. If it is gone for good, add: --lose "
+                + gone.name()));
   }
 
   /** Returns warnings for a run that another error has stopped before its plan. */

@@ -2,7 +2,6 @@ package io.groundwork.controller.component.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -17,6 +16,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.component.kafka.accounts.ClientFiles;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;

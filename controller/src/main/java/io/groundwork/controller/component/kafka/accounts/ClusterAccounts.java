@@ -87,16 +87,26 @@ public final class ClusterAccounts {
             .flatMap(each -> each.reachable().stream())
             .noneMatch(each -> each.process().isListening());
     Map<String, List<Resource>> work = new TreeMap<>();
-    phase.resourcesByHost().forEach((host, resources) -> {
-      for (Resource each : resources) {
-        if (each instanceof KafkaAccounts all) {
-          work.put(host, List.of(all.adding(user -> mayBeLost || services.contains(user))));
-        }
-      }
-    });
-    return phase.with(work).withGates(phase.gates().stream()
-        .map(gate -> gate instanceof ListedAccounts listed ? new ListedAccounts(listed.brokers(), listed.listed(), false) : gate)
-        .toList());
+    phase
+        .resourcesByHost()
+        .forEach(
+            (host, resources) -> {
+              for (Resource each : resources) {
+                if (each instanceof KafkaAccounts all) {
+                  work.put(host, List.of(all.adding(user -> mayBeLost || services.contains(user))));
+                }
+              }
+            });
+    return phase
+        .with(work)
+        .withGates(
+            phase.gates().stream()
+                .map(
+                    gate ->
+                        gate instanceof ListedAccounts listed
+                            ? new ListedAccounts(listed.brokers(), listed.listed(), false)
+                            : gate)
+                .toList());
   }
 
   KafkaAccounts resource() {
