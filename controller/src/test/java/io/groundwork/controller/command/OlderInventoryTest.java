@@ -3,7 +3,7 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
-import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event.Finding;

@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;

@@ -1,15 +1,16 @@
 package io.groundwork.controller.engine.facts;
 
-import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
-import static io.groundwork.controller.engine.facts.ClusterRecord.ID;
-import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
-import static io.groundwork.controller.engine.facts.ClusterRecord.PORTS;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.ID;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.KEPT;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.PORTS;
 
 import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ public record InstalledHost(
 
   /** Returns what the inventory would install on a host. */
   public static InstalledHost listed(RunContext context, PlanContext hosts, Host host) {
-    Map<String, List<String>> marks = ClusterRecord.marksOf(context, hosts, host.name());
+    Map<String, List<String>> marks =
+        ClusterRecord.marksOf(context.runInputs().components(), hosts, host.name());
     String machine = hosts.facts().getOrDefault(host.name(), Facts.NONE).machineId();
     context
         .runInputs()

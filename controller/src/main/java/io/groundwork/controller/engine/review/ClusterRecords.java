@@ -1,8 +1,8 @@
 package io.groundwork.controller.engine.review;
 
-import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
-import static io.groundwork.controller.engine.facts.ClusterRecord.ID;
-import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.ID;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.KEPT;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
@@ -10,8 +10,8 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event.Finding;
@@ -80,7 +80,8 @@ final class ClusterRecords {
           record.format().refusal(),
           "Use the version that wrote it. If it is damaged, delete it: install writes it again.");
     } else if (record != null && !record.name().equals(name)) {
-      Map<String, List<String>> wanted = ClusterRecord.marksOf(context, hosts, hostName);
+      Map<String, List<String>> wanted =
+          ClusterRecord.marksOf(context.runInputs().components(), hosts, hostName);
       List<String> differences = differences(record, wanted);
       if (!differences.isEmpty()) {
         check.error(
@@ -208,7 +209,7 @@ final class ClusterRecords {
       ClusterRecord old = ClusterRecord.of(hosts.facts(described));
       Map<String, List<String>> marks = new TreeMap<>(old == null ? Map.of() : old.marks());
       marks.keySet().removeIf(key -> selected.contains(component(key)));
-      ClusterRecord.marksOf(context, hosts, host)
+      ClusterRecord.marksOf(context.runInputs().components(), hosts, host)
           .forEach(
               (key, values) -> {
                 if (old == null || selected.contains(component(key))) {

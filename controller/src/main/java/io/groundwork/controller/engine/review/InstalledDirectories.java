@@ -1,15 +1,15 @@
 package io.groundwork.controller.engine.review;
 
-import static io.groundwork.controller.engine.facts.ClusterRecord.DIRECTORIES;
-import static io.groundwork.controller.engine.facts.ClusterRecord.KEPT;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.DIRECTORIES;
+import static io.groundwork.controller.component.shared.service.ClusterRecord.KEPT;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.facts.ClusterRecord;
 import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.inventory.Host;

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.engine.facts.ClusterRecord;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,16 +1,15 @@
-package io.groundwork.controller.engine.facts;
+package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.RequiredPort;
-import io.groundwork.controller.component.shared.service.StartedProperties;
-import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
@@ -85,26 +84,22 @@ public record ClusterRecord(
 
   /** Returns the marks that the inventory gives a host. */
   public static Map<String, List<String>> marksOf(
-      RunContext context, PlanContext hosts, String hostName) {
+      Map<String, Component> components, PlanContext hosts, String hostName) {
     Host host = Objects.requireNonNull(hosts.inventory().hosts().get(hostName));
     Map<String, List<String>> marks = new TreeMap<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (component, each) -> {
-              if (host.has(component) && !each.schema().isOnEveryHost()) {
-                HostRequirements needs = each.requirements(hosts.inventory(), host);
-                Integer id =
-                    each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
-                marks.put(
-                    component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
-                marks.put(
-                    component + "." + PORTS,
-                    needs.ports().stream().map(RequiredPort::ports).distinct().toList());
-                marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
-              }
-            });
+    components.forEach(
+        (component, each) -> {
+          if (host.has(component) && !each.schema().isOnEveryHost()) {
+            HostRequirements needs = each.requirements(hosts.inventory(), host);
+            Integer id =
+                each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
+            marks.put(component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
+            marks.put(
+                component + "." + PORTS,
+                needs.ports().stream().map(RequiredPort::ports).distinct().toList());
+            marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
+          }
+        });
     marks.values().removeIf(List::isEmpty);
     return marks;
   }
