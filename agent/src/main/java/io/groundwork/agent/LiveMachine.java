@@ -25,12 +25,12 @@ import java.util.function.Function;
 /** Gives the server access to the machine on which the agent runs. */
 final class LiveMachine implements Machine {
   @Override
-  public NodeView view(List<Resource> resources, Function<NodeQuery, Answer> queryHandler) {
+  public NodeView view(List<Resource> resources, Function<NodeQuery<?>, Answer> queryHandler) {
     return new LiveView().withQueries(queryHandler).preloadUnits(UnitNames.of(resources));
   }
 
   @Override
-  public Node node(ArchiveFetcher fetcher, Function<NodeQuery, Answer> queryHandler) {
+  public Node node(ArchiveFetcher fetcher, Function<NodeQuery<?>, Answer> queryHandler) {
     return new LiveNode(fetcher, queryHandler);
   }
 

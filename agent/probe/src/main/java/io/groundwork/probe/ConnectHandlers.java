@@ -63,7 +63,7 @@ final class ConnectHandlers {
 
   private void addConnect() {
     table.on(MirrorQuery.ReadConfigTopic.class, ConfigTopic::answer);
-    table.on(ConnectQuery.Await.class, ConnectorWatch::await);
+    table.onUnchecked(ConnectQuery.Await.class, ConnectorWatch::await);
     table.on(ConnectQuery.Health.class, (q, time) -> new ConnectReader(q.worker(), time).health());
     table.on(
         ConnectQuery.Plugins.class, (q, time) -> new ConnectReader(q.worker(), time).plugins());

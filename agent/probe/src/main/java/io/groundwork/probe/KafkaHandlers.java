@@ -149,7 +149,7 @@ final class KafkaHandlers {
         TopicQuery.Usage.class,
         (q, time) -> new KafkaUsageReader(admin(q.brokers()), time).read(q));
     table.on(TopicQuery.Change.class, KafkaHandlers::change);
-    table.on(
+    table.onUnchecked(
         TopicQuery.Delete.class,
         (q, time) -> new TopicChanges(admin(q.brokers()), time).delete(q.name()));
     table.on(
@@ -191,7 +191,7 @@ final class KafkaHandlers {
   }
 
   /** status asks a dozen times at once, each time with other brokers counted separately. */
-  private Answer countByHealth(KafkaQuery.Partitions query, QueryDeadline deadline)
+  private Answer.Partitions countByHealth(KafkaQuery.Partitions query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     MetadataSource source = query.source();
     return snapshots
@@ -205,7 +205,7 @@ final class KafkaHandlers {
         .countByHealth(query);
   }
 
-  private Answer contents(String brokers, QueryDeadline deadline, ClusterContents.Part part)
+  private <A> A contents(String brokers, QueryDeadline deadline, ClusterContents.Part<A> part)
       throws UnansweredException, InterruptedException {
     try {
       return part.read(new ClusterContents(admin(brokers), deadline));
@@ -216,7 +216,7 @@ final class KafkaHandlers {
   }
 
   /** Uses a client of its own: the shared one would give up on a large request, and repeat it. */
-  private static Answer change(TopicQuery.Change query, QueryDeadline deadline)
+  private static Answer.Text change(TopicQuery.Change query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Admin own = Admin.create(KafkaClientProperties.admin(query.brokers(), deadline));
     try {
@@ -226,7 +226,7 @@ final class KafkaHandlers {
     }
   }
 
-  private Answer unregister(KafkaQuery.UnregisterBroker query, QueryDeadline deadline)
+  private Answer.Text unregister(KafkaQuery.UnregisterBroker query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     AdminFutures.await(
         admin(query.brokers()).unregisterBroker(query.id()).all(),
@@ -237,7 +237,7 @@ final class KafkaHandlers {
   }
 
   /** Sets the same paths again, which makes the process read the files. */
-  private static Answer reload(
+  private static Answer.Text reload(
       Admin admin, KafkaQuery.ReloadCertificates query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     List<AlterConfigOp> operations = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
+import io.groundwork.agent.wire.Request;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -45,10 +46,10 @@ public final class Probe {
 
   private void serve() throws IOException {
     FileInputStream in = new FileInputStream(FileDescriptor.in);
-    FrameReader<NodeQuery> reader = new FrameReader<>(in, NodeQuery.class);
-    for (Frame<NodeQuery> next = reader.next(); next != null; next = reader.next()) {
-      if (next instanceof Frame.Control<NodeQuery>) {
-        NodeQuery query = ((Frame.Control<NodeQuery>) next).message();
+    FrameReader<Request.Query> reader = new FrameReader<>(in, Request.Query.class);
+    for (Frame<Request.Query> next = reader.next(); next != null; next = reader.next()) {
+      if (next instanceof Frame.Control<Request.Query>) {
+        NodeQuery<?> query = ((Frame.Control<Request.Query>) next).message().query();
         Thread thread = new Thread(new Task(next.id(), query), "question " + next.id());
         thread.setDaemon(true);
         thread.start();
@@ -63,9 +64,9 @@ public final class Probe {
 
   private final class Task implements Runnable {
     private final int id;
-    private final NodeQuery query;
+    private final NodeQuery<?> query;
 
-    private Task(int id, NodeQuery query) {
+    private Task(int id, NodeQuery<?> query) {
       this.id = id;
       this.query = query;
     }

@@ -3,6 +3,7 @@ package io.groundwork.probe;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.NodeQuery;
@@ -10,6 +11,7 @@ import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
+import io.groundwork.agent.wire.Request;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.zookeeper.KafkaZnodes;
@@ -41,7 +43,7 @@ final class ProbeClassDataTraining {
   static void run() throws IOException {
     String nobody = "127.0.0.1:" + closedPort();
     QueryDispatcher queryDispatcher = new QueryDispatcher();
-    List<NodeQuery> asked =
+    List<NodeQuery<?>> asked =
         List.of(
             new NodeQuery.ZkTree(nobody, List.of("/kafka/brokers/ids"), 1, SHORT_MILLIS),
             new NodeQuery.ZkRoundTrip(List.of(nobody), SHORT_MILLIS),
@@ -51,8 +53,8 @@ final class ProbeClassDataTraining {
             new KafkaQuery.RoundTrip(Map.of("0", nobody), 1, SHORT_MILLIS));
     // At the same time, because each waits for its timeout.
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
-    for (NodeQuery each : asked) {
-      NodeQuery query = travel(each, NodeQuery.class);
+    for (NodeQuery<?> each : asked) {
+      NodeQuery<?> query = travel(new Request.Query(each), Request.Query.class).query();
       answers.add(
           CompletableFuture.supplyAsync(
               () -> queryDispatcher.answer(query), task -> new Thread(task).start()));
@@ -60,7 +62,7 @@ final class ProbeClassDataTraining {
     for (CompletableFuture<Answer> answer : answers) {
       System.err.println(travel(answer.join(), Answer.class));
     }
-    System.err.println(travel(new Answer.Tree(Map.of("/", "")), Answer.class));
+    System.err.println(travel(new ClusterAnswer.Znodes(Map.of("/", "")), Answer.class));
     System.err.println(travel(new Answer.Text(""), Answer.class));
     count();
     KafkaClasses.load(nobody);
@@ -79,7 +81,9 @@ final class ProbeClassDataTraining {
         new KafkaQuery.Partitions(
             MetadataSource.ofZooKeeper("", ""), BrokerSet.NONE, List.of(), true, 1, SHORT_MILLIS);
     PartitionCounter partitionCounter =
-        new PartitionCounter((KafkaQuery.Partitions) travel(query, NodeQuery.class), all);
+        new PartitionCounter(
+            (KafkaQuery.Partitions) travel(new Request.Query(query), Request.Query.class).query(),
+            all);
     partitionCounter.add(KafkaZnodes.minimum(bytes("{\"config\":{}}")), List.of(one));
     System.err.println(
         travel(new Answer.Partitions(all, 1, all, partitionCounter.counts()), Answer.class));

@@ -45,10 +45,10 @@ public final class QueryDispatcher {
     table.on(
         MigrationQuery.Znodes.class,
         (q, time) -> MigrationZnodes.in(q.connect(), q.chroot(), time, MigrationZnodes::read));
-    table.on(
+    table.onUnchecked(
         MigrationQuery.OtherZnodes.class,
         (q, time) -> MigrationZnodes.in(q.connect(), "", time, at -> at.others(q.clusterId())));
-    table.on(
+    table.onUnchecked(
         MigrationQuery.MoveController.class,
         (q, time) ->
             MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.moveController(q.broker())));
@@ -65,11 +65,11 @@ public final class QueryDispatcher {
   }
 
   private void addLogins() {
-    table.on(LoginQuery.ForgedTokens.class, (q, time) -> TokenLogins.forged(q, time));
-    table.on(LoginQuery.RealToken.class, (q, time) -> TokenLogins.real(q, time));
-    table.on(LoginQuery.KdcClock.class, (q, time) -> KdcTime.compare(q));
-    table.on(LoginQuery.KeyAccepted.class, (q, time) -> TicketLogins.key(q));
-    table.on(LoginQuery.RealTicket.class, (q, time) -> TicketLogins.real(q, time));
+    table.onUnchecked(LoginQuery.ForgedTokens.class, (q, time) -> TokenLogins.forged(q, time));
+    table.onUnchecked(LoginQuery.RealToken.class, (q, time) -> TokenLogins.real(q, time));
+    table.onUnchecked(LoginQuery.KdcClock.class, (q, time) -> KdcTime.compare(q));
+    table.onUnchecked(LoginQuery.KeyAccepted.class, (q, time) -> TicketLogins.key(q));
+    table.onUnchecked(LoginQuery.RealTicket.class, (q, time) -> TicketLogins.real(q, time));
   }
 
   /** Returns the types of the queries that it answers. */
@@ -83,8 +83,8 @@ public final class QueryDispatcher {
     admins.close();
   }
 
-  public Answer answer(NodeQuery query) {
-    QueryTable.Handler<NodeQuery> handler = table.handler(query);
+  public Answer answer(NodeQuery<?> query) {
+    QueryTable.Handler<NodeQuery<?>, ?> handler = table.handler(query);
     if (handler == null) {
       return new Answer.Failure(query.getClass().getSimpleName() + " needs no probe", true);
     }
@@ -107,7 +107,7 @@ public final class QueryDispatcher {
    * query gets a new one: a connection to a host that has just gone may hang.
    */
   private Answer answerWithUsableClient(
-      QueryTable.Handler<NodeQuery> handler, NodeQuery query, QueryDeadline deadline)
+      QueryTable.Handler<NodeQuery<?>, ?> handler, NodeQuery<?> query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     try {
       return handler.answer(query, deadline);

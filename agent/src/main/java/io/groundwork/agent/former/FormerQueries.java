@@ -4,10 +4,12 @@ import io.groundwork.agent.facts.HexAddress;
 import io.groundwork.agent.facts.ProcFiles;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.HostAnswer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ public final class FormerQueries {
     this.files = new MachineFiles(root);
   }
 
-  public Answer answer(FormerQuery query) {
+  public Answer answer(FormerQuery<?> query) {
     try {
       if (query instanceof FormerQuery.Paths paths) {
         return paths(paths);
@@ -41,16 +43,17 @@ public final class FormerQueries {
   }
 
   private Answer paths(FormerQuery.Paths query) throws IOException {
-    Map<String, String> answer = new TreeMap<>();
+    Map<String, String> real = new TreeMap<>();
+    List<String> taken = new ArrayList<>();
     for (String path : query.paths()) {
       if (files.exists(path)) {
-        answer.put(FormerQuery.Paths.REAL + path, files.real(path));
+        real.put(path, files.real(path));
         if (!Files.isDirectory(files.at(path)) || !files.children(path).isEmpty()) {
-          answer.put(FormerQuery.Paths.TAKEN + path, "");
+          taken.add(path);
         }
       }
     }
-    return new Answer.Tree(answer);
+    return new HostAnswer.Paths(real, taken);
   }
 
   private Answer part(FormerQuery.Jar query) throws IOException {

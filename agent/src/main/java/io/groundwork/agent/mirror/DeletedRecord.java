@@ -1,7 +1,7 @@
 package io.groundwork.agent.mirror;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.QueryResult;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ public final class DeletedRecord {
       MirrorRoute route,
       MirrorAnswer.Target target,
       @Nullable MirrorConnector connector,
-      Function<MirrorSelection, Answer> readTarget)
+      Function<MirrorSelection, QueryResult<MirrorAnswer.Target>> readTarget)
       throws IOException {
     MirrorRecord made =
         connector == null || connector.isRetired()
@@ -42,8 +42,7 @@ public final class DeletedRecord {
     MirrorSelection wanted = route.selection();
     MirrorSelection added =
         wanted.withTopics(wanted.topics(), wanted.exclude().plus(made.topics()));
-    MirrorAnswer.Target rest =
-        MirrorAnswer.require(readTarget.apply(added), MirrorAnswer.Target.class);
+    MirrorAnswer.Target rest = readTarget.apply(added).orThrow();
     Map<String, MirrorRecord> mirrors = new TreeMap<>(rest.mirrors());
     mirrors.put(route.name(), made);
     return new MirrorAnswer.Target(rest.clusterId(), mirrors, rest.foreignTopics());

@@ -5,6 +5,7 @@ import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.Node.Staging;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,14 +28,14 @@ public final class LiveNode extends LiveView implements Node {
   private static final String NEW = ".groundwork-new";
 
   private final ArchiveFetcher fetcher;
-  private final Function<NodeQuery, Answer> queryHandler;
+  private final Function<NodeQuery<?>, Answer> queryHandler;
 
   /**
    * Creates a node for the whole machine.
    *
    * @param queryHandler executes queries that change a live system
    */
-  public LiveNode(ArchiveFetcher fetcher, Function<NodeQuery, Answer> queryHandler) {
+  public LiveNode(ArchiveFetcher fetcher, Function<NodeQuery<?>, Answer> queryHandler) {
     this(Path.of("/"), new SystemCommands(), fetcher, queryHandler);
   }
 
@@ -43,25 +44,20 @@ public final class LiveNode extends LiveView implements Node {
       Path root,
       CommandRunner commands,
       ArchiveFetcher fetcher,
-      Function<NodeQuery, Answer> queryHandler) {
+      Function<NodeQuery<?>, Answer> queryHandler) {
     super(root, commands, false);
     this.fetcher = fetcher;
     this.queryHandler = queryHandler;
   }
 
   @Override
-  public Answer ask(NodeQuery.ReadOnly query) {
+  public Answer send(NodeQuery.ReadOnly<?> query) {
     return queryHandler.apply(query);
   }
 
   @Override
-  public String change(NodeQuery query) throws IOException {
-    Answer answer = queryHandler.apply(query);
-    if (answer instanceof Answer.Text text) {
-      return text.text();
-    }
-    throw new IOException(
-        answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
+  public String change(NodeQuery<Answer.Text> query) throws IOException {
+    return QueryResult.of(query, queryHandler.apply(query)).orThrow().text();
   }
 
   @Override

@@ -38,7 +38,7 @@ public class LiveView implements NodeView {
   private final SystemdUnits systemdUnits;
   private volatile @Nullable Accounts accounts;
   private volatile @Nullable FirewallState firewall;
-  private Function<NodeQuery, Answer> queryHandler =
+  private Function<NodeQuery<?>, Answer> queryHandler =
       query -> new Answer.Failure("no live system can be asked here", true);
 
   /** Creates a view of the whole machine. */
@@ -66,13 +66,13 @@ public class LiveView implements NodeView {
   }
 
   /** Sets the handler of queries to live systems. */
-  public LiveView withQueries(Function<NodeQuery, Answer> handler) {
+  public LiveView withQueries(Function<NodeQuery<?>, Answer> handler) {
     queryHandler = handler;
     return this;
   }
 
   @Override
-  public Answer ask(NodeQuery.ReadOnly query) {
+  public Answer send(NodeQuery.ReadOnly<?> query) {
     return queryHandler.apply(query);
   }
 

@@ -1,6 +1,7 @@
 package io.groundwork.agent.node;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public interface Node extends NodeView, CommandRunner {
    * @return the proof of the change
    * @throws IOException with the reason if the change failed
    */
-  String change(NodeQuery query) throws IOException;
+  String change(NodeQuery<Answer.Text> query) throws IOException;
 
   /** Fetches the bytes of a tarball from the controller or its URL. The caller must verify them. */
   InputStream fetch(String digest) throws IOException;

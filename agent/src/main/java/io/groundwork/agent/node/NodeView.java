@@ -1,8 +1,7 @@
 package io.groundwork.agent.node;
 
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryTarget;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The node for code that plans: queries that read and cannot write. Planning code has only this
  * interface, so a dry run cannot write. All paths are absolute.
  */
-public interface NodeView {
+public interface NodeView extends QueryTarget {
 
   /** Returns the status of a path without following links; null if it does not exist. */
   @Nullable PathStatus stat(String path) throws IOException;
@@ -95,9 +94,6 @@ public interface NodeView {
 
   /** Returns the packet filter for incoming connections. */
   FirewallState firewall() throws IOException;
-
-  /** Returns the answer of a live system to a query that changes nothing. */
-  Answer ask(NodeQuery.ReadOnly query);
 
   /** Returns the block device at a path, following links; null if nothing is there. */
   @Nullable BlockDevice blockDevice(String path) throws IOException;

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to a {@link NodeQuery}. */
+/** What a node sends back for a {@link NodeQuery}. Callers get it as a {@link QueryResult}. */
 public sealed interface Answer
     permits TopicAnswer,
         ConnectAnswer,
         Answer.Text,
-        Answer.Tree,
+        Answer.Numeric,
+        HostAnswer,
+        ClusterAnswer,
         Answer.Partitions,
         Answer.AssignedPartitions,
         Answer.Layout,
@@ -42,8 +44,8 @@ public sealed interface Answer
    */
   record Members(boolean isRebalancing, Map<String, String> clientsById) implements Answer {}
 
-  /** Texts by name, for example the data of znodes by path, or measured values by kind. */
-  record Tree(Map<String, String> data) implements Answer {}
+  /** A number, whose meaning and unit the query names. */
+  record Numeric(long value) implements Answer {}
 
   /**
    * The state of Kafka's partitions.

@@ -5,42 +5,39 @@ import java.util.Map;
 
 /**
  * A question to a worker of Kafka Connect, or a change of its cluster. Any worker will do, because
- * it forwards changes to the leader. Changes are answered with {@link Answer.Text} once they are
- * stored; the connector follows a moment later.
+ * it forwards changes to the leader. Changes are answered once they are stored; the connector
+ * follows a moment later.
  */
-public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
+public sealed interface ConnectQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.Probed {
 
   /** Returns the worker that is asked. */
   RestEndpoint worker();
 
-  /** Answered with {@link ConnectAnswer.Healthy}. Fails while the worker starts, or is stuck. */
+  /** Fails while the worker starts, or is stuck. */
   record Health(RestEndpoint worker, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery<ConnectAnswer.Healthy>, ReadOnly<ConnectAnswer.Healthy> {}
 
-  /** Answered with {@link ConnectAnswer.Plugins}. */
   record Plugins(RestEndpoint worker, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery<ConnectAnswer.Plugins>, ReadOnly<ConnectAnswer.Plugins> {}
 
-  /** Answered with {@link ConnectAnswer.Connectors}. */
   record Connectors(RestEndpoint worker, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery<ConnectAnswer.Connectors>, ReadOnly<ConnectAnswer.Connectors> {}
 
   /**
    * Lets a connector's class validate settings, without storing them. It may contact its database.
-   * Answered with {@link ConnectAnswer.Validation}.
    *
    * @param settings with the connector's name and class
    */
   record Validate(RestEndpoint worker, Map<String, String> settings, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery<ConnectAnswer.Validation>, ReadOnly<ConnectAnswer.Validation> {}
 
-  /** Answered with {@link ConnectAnswer.Offsets}. Fails permanently for an unknown connector. */
+  /** Fails permanently for an unknown connector. */
   record Offsets(RestEndpoint worker, String name, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {}
+      implements ConnectQuery<ConnectAnswer.Offsets>, ReadOnly<ConnectAnswer.Offsets> {}
 
   /**
-   * Waits until a connector and its tasks have reached a state. Answered with {@link Answer.Text}.
-   * Fails permanently if one of them has failed.
+   * Waits until a connector and its tasks have reached a state. Fails permanently if one of them
+   * has failed.
    *
    * @param needsTask whether a running connector must have a task
    * @param steadyMillis how long nothing must change, because a task may fail after its start
@@ -54,7 +51,7 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
       int steadyMillis,
       int failureMillis,
       int timeoutMillis)
-      implements ConnectQuery, NodeQuery.ReadOnly {
+      implements ConnectQuery<Answer.Text>, ReadOnly<Answer.Text> {
 
     /**
      * Returns the query for a connector that has just been changed.
@@ -74,11 +71,11 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
   }
 
   /**
-   * Proves that the worker reaches the leader, with a request that only the leader can refuse.
-   * Answered with {@link Answer.Text}. The worker logs the refusal as an error.
+   * Proves that the worker reaches the leader, with a request that only the leader can refuse. The
+   * worker logs the refusal as an error.
    */
   record ReachLeader(RestEndpoint worker, int timeoutMillis)
-      implements ConnectQuery, NodeQuery.Trial {}
+      implements ConnectQuery<Answer.Text>, Trial<Answer.Text> {}
 
   /**
    * Creates a connector, or replaces all its settings, which restarts it and its tasks.
@@ -91,19 +88,21 @@ public sealed interface ConnectQuery extends NodeQuery, NodeQuery.Probed {
       Map<String, String> settings,
       Target initial,
       int timeoutMillis)
-      implements ConnectQuery {}
+      implements ConnectQuery<Answer.Text> {}
 
   /** Resumes, pauses or stops a connector. */
   record SetState(RestEndpoint worker, String name, Target state, int timeoutMillis)
-      implements ConnectQuery {}
+      implements ConnectQuery<Answer.Text> {}
 
   /** Restarts a connector, and those of its tasks that have failed. */
-  record Restart(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
+  record Restart(RestEndpoint worker, String name, int timeoutMillis)
+      implements ConnectQuery<Answer.Text> {}
 
   /** Deletes the stored positions of a connector, which must be stopped. */
   record DeleteOffsets(RestEndpoint worker, String name, int timeoutMillis)
-      implements ConnectQuery {}
+      implements ConnectQuery<Answer.Text> {}
 
   /** Deletes a connector, but not its offsets. Nothing changes if there is no such connector. */
-  record Delete(RestEndpoint worker, String name, int timeoutMillis) implements ConnectQuery {}
+  record Delete(RestEndpoint worker, String name, int timeoutMillis)
+      implements ConnectQuery<Answer.Text> {}
 }

@@ -7,7 +7,8 @@ import io.groundwork.agent.resource.archive.ArchiveInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a host about an archive that it downloads itself. Nothing of it stays on the host. */
-public sealed interface DownloadQuery extends NodeQuery, NodeQuery.ReadOnly {
+public sealed interface DownloadQuery<A extends Answer>
+    extends NodeQuery<A>, NodeQuery.ReadOnly<A> {
 
   /** Covers all attempts. Each of them ends by itself when the server is silent. */
   @Override
@@ -16,23 +17,24 @@ public sealed interface DownloadQuery extends NodeQuery, NodeQuery.ReadOnly {
   }
 
   /**
-   * Finds out whether the download would work. Answered with an empty {@link Answer.Text}.
+   * Finds out whether the download would work.
    *
    * @param size in bytes, if it is known
    */
   record FirstByte(ArchiveUrl source, @Nullable HttpProxy proxy, @Nullable Long size)
-      implements DownloadQuery {}
+      implements DownloadQuery<Answer.Text> {}
 
   /**
-   * Downloads a small file. Answered with {@link Answer.Text}, which is empty if it does not exist.
+   * Downloads a small file. The text is empty if it does not exist.
    *
    * @param longest in bytes
    */
   record SmallFile(ArchiveUrl source, @Nullable HttpProxy proxy, int longest)
-      implements DownloadQuery {}
+      implements DownloadQuery<Answer.Text> {}
 
-  /** Downloads the archive, verifies it and reads it. Answered with {@link ArchiveAnswer}. */
-  record Read(HostDownload download, ArchiveInfo.Content content) implements DownloadQuery {
+  /** Downloads the archive, verifies it and reads it. */
+  record Read(HostDownload download, ArchiveInfo.Content content)
+      implements DownloadQuery<ArchiveAnswer> {
     /** Enough for 1 GB at 1 Mbit/s. */
     @Override
     public int timeoutMillis() {

@@ -14,6 +14,7 @@ public record FormerProcesses(
     List<FormerProcess> processes, List<String> ownUnits, List<Integer> contained)
     implements Answer {
 
-  /** Finds the processes. Answered with {@link FormerProcesses}. */
-  public record Query(int timeoutMillis) implements NodeQuery, NodeQuery.ReadOnly {}
+  /** Finds the processes. */
+  public record Query(int timeoutMillis)
+      implements NodeQuery<FormerProcesses>, NodeQuery.ReadOnly<FormerProcesses> {}
 }

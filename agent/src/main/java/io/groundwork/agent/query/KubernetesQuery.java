@@ -6,14 +6,14 @@ import java.util.List;
  * A question to a Kubernetes cluster, or a change of it. It is sent to a control plane node, whose
  * kubectl and kubeadm answer it with the administrator's credentials of that node.
  */
-public sealed interface KubernetesQuery extends NodeQuery {
+public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
 
-  /** Reads a path of the API server, such as {@code /readyz}. Answered with {@link Answer.Text}. */
-  record Read(String path, int timeoutMillis) implements KubernetesQuery, NodeQuery.ReadOnly {}
+  /** Reads a path of the API server, such as {@code /readyz}. */
+  record Read(String path, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
-   * Lists objects. Answered with {@link Answer.Text}: one line per object with the columns, parted
-   * by tabs.
+   * Lists objects. Returns one line per object with the columns, parted by tabs.
    *
    * @param kind for example {@code pods}
    * @param namespace empty for all namespaces, and for objects without one
@@ -22,59 +22,45 @@ public sealed interface KubernetesQuery extends NodeQuery {
    */
   record Objects(
       String kind, String namespace, String selector, List<String> columns, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {
     public Objects {
       columns = List.copyOf(columns);
     }
   }
 
-  /**
-   * Compares a manifest with the cluster, by the API server's own rules. Answered with {@link
-   * Answer.Tree}: the unified diff of each object that would change by its kind and name, empty for
-   * a new one.
-   */
+  /** Compares a manifest with the cluster, by the API server's own rules. */
   record Differences(String manifest, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {
-
-    /**
-     * The name in the answer under which fields are listed that others have set in the meantime.
-     */
-    public static final String CONFLICT = "conflict";
-  }
+      implements KubernetesQuery<ClusterAnswer.Differences>, ReadOnly<ClusterAnswer.Differences> {}
 
   /**
-   * Creates credentials with which a machine can join the cluster within the next minutes. Answered
-   * with {@link Answer.Tree}: {@link #TOKEN}, {@link #AUTHORITY} and for a control plane {@link
-   * #CERTIFICATE_KEY}. They are secrets.
+   * Creates credentials with which a machine can join the cluster within the next minutes. They are
+   * a token, the hash of the CA, and for a control plane a certificate key.
    *
    * @param config kubeadm's configuration on the queried node, if the machine joins as a control
    *     plane; empty for a worker
    */
-  record JoinCredentials(String config, int timeoutMillis) implements KubernetesQuery {
+  record JoinCredentials(String config, int timeoutMillis)
+      implements KubernetesQuery<ClusterAnswer.Credentials> {
     public static final String TOKEN = "token";
     public static final String AUTHORITY = "ca-hash";
     public static final String CERTIFICATE_KEY = "certificate-key";
   }
 
-  /**
-   * Lists the images that the container runtime of this node has. Answered with {@link
-   * Answer.Text}: one name per line.
-   */
-  record Images(int timeoutMillis) implements KubernetesQuery, NodeQuery.ReadOnly {}
+  /** Lists the images that the container runtime of this node has. Returns one name per line. */
+  record Images(int timeoutMillis) implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
-   * Waits until all pods of a workload are ready. Answered with {@link Answer.Text}; fails if they
-   * are not when the time is over.
+   * Waits until all pods of a workload are ready. Fails if they are not when the time is over.
    *
    * @param workload its kind and name, for example {@code daemonset/kube-proxy}
    */
   record RolledOut(String workload, String namespace, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {}
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
-  /** Runs a program in a pod. Answered with its output as {@link Answer.Text}. */
+  /** Runs a program in a pod. Returns its output. */
   record Run(
       String namespace, String pod, String container, List<String> command, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.Trial {
+      implements KubernetesQuery<Answer.Text>, Trial<Answer.Text> {
     public Run {
       command = List.copyOf(command);
     }
@@ -83,7 +69,7 @@ public sealed interface KubernetesQuery extends NodeQuery {
   /**
    * Opens TCP connections and resolves a name from within a pod on this node. The pod needs no
    * program for it. A refused connection counts as an answer, because the other pod's network has
-   * sent it. Answered with {@link Answer.Text}; fails with the first target that does not answer.
+   * sent it. Fails with the first target that does not answer.
    *
    * @param pod the uid of a running pod on this node
    * @param targets host:port of other pods
@@ -92,64 +78,62 @@ public sealed interface KubernetesQuery extends NodeQuery {
    */
   record PodConnections(
       String pod, List<String> targets, String dnsServer, String dnsName, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {
     public PodConnections {
       targets = List.copyOf(targets);
     }
   }
 
   /**
-   * Applies a manifest that exists only for a check. Answered with {@link Answer.Text}.
+   * Applies a manifest that exists only for a check.
    *
    * @param isDeletion whether to delete its objects instead
    */
   record Temporary(String manifest, boolean isDeletion, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.Trial {}
+      implements KubernetesQuery<Answer.Text>, Trial<Answer.Text> {}
 
   /**
-   * Moves all pods away from a node, and removes the node from the cluster. Answered with the proof
-   * as {@link Answer.Text}; nothing changes if the cluster does not know the node.
+   * Moves all pods away from a node, and removes the node from the cluster. Nothing changes if the
+   * cluster does not know the node.
    *
    * @param isGone whether the machine is gone, so that its pods cannot be stopped there
    */
-  record RemoveNode(String node, boolean isGone, int timeoutMillis) implements KubernetesQuery {}
+  record RemoveNode(String node, boolean isGone, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text> {}
 
   /**
-   * Cordons a node and evicts its pods, as far as their disruption budgets allow. Answered with
-   * {@link Answer.Text} if none is left. After a failure the node stays cordoned, so that the next
-   * attempt continues.
+   * Cordons a node and evicts its pods, as far as their disruption budgets allow. Answered if none
+   * is left. After a failure the node stays cordoned, so that the next attempt continues.
    */
-  record Drain(String node, int timeoutMillis) implements KubernetesQuery {}
+  record Drain(String node, int timeoutMillis) implements KubernetesQuery<Answer.Text> {}
 
   /**
-   * Uncordons a node after {@link Drain}, unless it was cordoned before that. Answered with {@link
-   * Answer.Text}.
+   * Uncordons a node after {@link Drain}, unless it was cordoned before that.
    *
    * @param awaitsWorkloads whether to fail until the workloads that the drain disturbed are ready
    */
   record EndDrain(String node, boolean awaitsWorkloads, int timeoutMillis)
-      implements KubernetesQuery {}
+      implements KubernetesQuery<Answer.Text> {}
 
   /**
    * Checks that the servers of the control plane on this node are ready, with their present
-   * manifests. Answered with {@link Answer.Text}.
+   * manifests.
    */
   record ServersCurrent(String node, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {}
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
    * Saves a snapshot of the etcd on this node to a file that only root can read, in an existing
-   * directory. Answered with {@link Answer.Text}, which has nothing of its content.
+   * directory. The answer has nothing of its content.
    */
-  record SaveEtcd(String node, String file, int timeoutMillis) implements KubernetesQuery {}
+  record SaveEtcd(String node, String file, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text> {}
 
-  /**
-   * Asks kubeadm, kubelet or kubectl in a tree on this node for its version. Answered with {@link
-   * Answer.Text}, for example 1.34.3.
-   */
+  /** Asks kubeadm, kubelet or kubectl in a tree on this node for its version, such as 1.34.3. */
   record ProgramVersion(String tree, String program, int timeoutMillis)
-      implements KubernetesQuery, NodeQuery.ReadOnly {}
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
-  /** Reads the credentials of the cluster's administrator. Answered with {@link Answer.Text}. */
-  record AdminConfig(int timeoutMillis) implements KubernetesQuery, NodeQuery.ReadOnly {}
+  /** Reads the credentials of the cluster's administrator. */
+  record AdminConfig(int timeoutMillis)
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 }

@@ -3,7 +3,7 @@ package io.groundwork.agent.query;
 import org.jspecify.annotations.Nullable;
 
 /** A question to the company's OAuth provider or KDC, or a login with what they have issued. */
-public sealed interface LoginQuery extends NodeQuery {
+public sealed interface LoginQuery<A extends Answer> extends NodeQuery<A> {
 
   /**
    * The authorities from which an OAuth provider's certificate may be.
@@ -42,41 +42,34 @@ public sealed interface LoginQuery extends NodeQuery {
     }
   }
 
-  /** Reads a public document of an OAuth provider. Answered with {@link Answer.Text}. */
+  /** Reads a public document of an OAuth provider. */
   record Document(String url, ProviderTrust trust, int timeoutMillis)
-      implements LoginQuery, NodeQuery.ReadOnly {}
+      implements LoginQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
    * Shows a listener an unsigned token, and one that a new key has signed. Both have the right
-   * claims. Answered with the broker's reason for refusing them as {@link Answer.Text}; fails
-   * permanently if it accepts one.
+   * claims. Returns the broker's reason for refusing them; fails permanently if it accepts one.
    */
   record ForgedTokens(
       SaslListener listener, String issuer, String audience, String claim, int timeoutMillis)
-      implements LoginQuery, NodeQuery.Probed, NodeQuery.Trial {}
+      implements LoginQuery<Answer.Text>, Probed, Trial<Answer.Text> {}
 
-  /** Gets a token from the provider and logs in with it. Answered with {@link Answer.Text}. */
+  /** Gets a token from the provider and logs in with it. */
   record RealToken(SaslListener listener, TokenRequest request, int timeoutMillis)
-      implements LoginQuery, NodeQuery.Probed, NodeQuery.Trial {}
+      implements LoginQuery<Answer.Text>, Probed, Trial<Answer.Text> {}
 
   /**
-   * Compares the clock of the node with that of a KDC. Answered with {@link Answer.Text}: the
-   * seconds by which the node is ahead.
+   * Compares the clock of the node with that of a KDC. Returns the seconds by which the node is
+   * ahead.
    */
   record KdcClock(String host, int port, String realm, int timeoutMillis)
-      implements LoginQuery, NodeQuery.Probed, NodeQuery.ReadOnly {}
+      implements LoginQuery<Answer.Numeric>, Probed, ReadOnly<Answer.Numeric> {}
 
-  /**
-   * Gets a first ticket with a broker's key. Answered with {@link Answer.Text}. Fails permanently
-   * if the KDC has another key.
-   */
+  /** Gets a first ticket with a broker's key. Fails permanently if the KDC has another key. */
   record KeyAccepted(ServiceKey key, int timeoutMillis)
-      implements LoginQuery, NodeQuery.Probed, NodeQuery.ReadOnly {}
+      implements LoginQuery<Answer.Text>, Probed, ReadOnly<Answer.Text> {}
 
-  /**
-   * Logs in to a listener with a ticket that the broker's own key has got for that listener.
-   * Answered with {@link Answer.Text}.
-   */
+  /** Logs in to a listener with a ticket that the broker's own key has got for that listener. */
   record RealTicket(SaslListener listener, ServiceKey key, int timeoutMillis)
-      implements LoginQuery, NodeQuery.Probed, NodeQuery.Trial {}
+      implements LoginQuery<Answer.Text>, Probed, Trial<Answer.Text> {}
 }

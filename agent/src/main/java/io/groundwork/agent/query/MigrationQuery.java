@@ -6,7 +6,7 @@ import java.util.List;
  * A query about a Kafka cluster on its way between ZooKeeper and controllers. Those to ZooKeeper
  * have a session of their own, so that none is left when ZooKeeper's clients are counted.
  */
-public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
+public sealed interface MigrationQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.Probed {
 
   /** How far a migration is, according to the controllers. */
   enum State {
@@ -21,70 +21,60 @@ public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
   }
 
   /**
-   * Reads the metadata log of a controller, which need not run. Answered with {@link Answer.Tree}.
+   * Reads the metadata log of a controller, which need not run.
    *
    * @param directory the controller's data directory on this node
    */
-  record Log(String directory, int timeoutMillis) implements MigrationQuery, NodeQuery.ReadOnly {
-    /** The name of the {@link State}; missing if the log has none. */
-    public static final String STATE = "state";
-
-    /** The offset of the last change of the metadata; missing if only a snapshot has it. */
-    public static final String LAST_CHANGE = "last change";
-  }
+  record Log(String directory, int timeoutMillis)
+      implements MigrationQuery<MigrationAnswer.LogState>, ReadOnly<MigrationAnswer.LogState> {}
 
   /**
-   * Reads what ZooKeeper has of the migration. Answered with {@link Answer.Tree}.
+   * Reads what ZooKeeper has of the migration.
    *
    * @param connect in the format of {@link NodeQuery.ZkTree}
    */
   record Znodes(String connect, String chroot, int timeoutMillis)
-      implements MigrationQuery, NodeQuery.ReadOnly {
-    /** The offset that ZooKeeper has reached: -1 before the copy, missing without /migration. */
-    public static final String OFFSET = "offset";
-
-    /** The ids of the brokers that are registered in ZooKeeper, separated by commas. */
-    public static final String BROKERS = "brokers";
-  }
+      implements MigrationQuery<MigrationAnswer.ZooKeeperProgress>,
+          ReadOnly<MigrationAnswer.ZooKeeperProgress> {}
 
   /**
-   * Lists the znodes that do not belong to a Kafka cluster. Answered with {@link Answer.Text}:
-   * their paths, separated by commas. Fails permanently if the ensemble does not have the cluster.
+   * Lists the znodes that do not belong to a Kafka cluster. Returns their paths, separated by
+   * commas. Fails permanently if the ensemble does not have the cluster.
    */
   record OtherZnodes(String connect, String clusterId, int timeoutMillis)
-      implements MigrationQuery, NodeQuery.ReadOnly {}
+      implements MigrationQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
-   * Has the brokers elect another controller, if this broker is theirs. Answered with {@link
-   * Answer.Text} when another one has the role; until then it fails.
+   * Has the brokers elect another controller, if this broker is theirs. Answered when another one
+   * has the role; until then it fails.
    */
   record MoveController(String connect, String chroot, int broker, int timeoutMillis)
-      implements MigrationQuery {}
+      implements MigrationQuery<Answer.Text> {}
 
   /**
-   * Raises the partition epochs in ZooKeeper to those in the log of a stopped controller. Answered
-   * with {@link Answer.Text}; nothing changes if a broker is the controller.
+   * Raises the partition epochs in ZooKeeper to those in the log of a stopped controller. Nothing
+   * changes if a broker is the controller.
    *
    * @param directory the controller's data directory on this node
    */
   record RaiseEpochs(String directory, String connect, String chroot, int timeoutMillis)
-      implements MigrationQuery {}
+      implements MigrationQuery<Answer.Text> {}
 
   /**
    * Lets the brokers elect a controller among themselves again, after the controllers have stopped.
-   * Answered with {@link Answer.Text}; nothing changes if they have one.
+   * Nothing changes if they have one.
    */
   record ReturnController(String connect, String chroot, int timeoutMillis)
-      implements MigrationQuery {}
+      implements MigrationQuery<Answer.Text> {}
 
   /**
    * Reads what must come across besides topics and offsets: the brokers' settings, quotas, users
-   * and rights. Answered with {@link Answer.Tree}: the value of each by a description that begins
-   * with its kind.
+   * and rights. Returns the value of each by a description that begins with its kind.
    *
    * @param brokers host:port of the brokers, separated by commas
    */
-  record Contents(String brokers, int timeoutMillis) implements MigrationQuery, NodeQuery.ReadOnly {
+  record Contents(String brokers, int timeoutMillis)
+      implements MigrationQuery<MigrationAnswer.Contents>, ReadOnly<MigrationAnswer.Contents> {
     /** The value is the id, followed by the replicas of each partition. */
     public static final String TOPIC = "topic ";
 
@@ -97,26 +87,23 @@ public sealed interface MigrationQuery extends NodeQuery, NodeQuery.Probed {
     public static final String OFFSET_RETENTION = "offsets.retention.minutes";
   }
 
-  /**
-   * Lists the topics and groups, which are then read in pages. Answered with {@link
-   * MigrationAnswer.Names}.
-   */
+  /** Lists the topics and groups, which are then read in pages. */
   record ListNames(String brokers, int timeoutMillis)
-      implements MigrationQuery, NodeQuery.ReadOnly {}
+      implements MigrationQuery<MigrationAnswer.Names>, ReadOnly<MigrationAnswer.Names> {}
 
   /**
-   * Reads a page of topics with their own settings. Answered like {@link Contents}, without the
+   * Reads a page of topics with their own settings. Returns them like {@link Contents}, without the
    * topics that do not exist.
    */
   record Topics(String brokers, List<String> names, int timeoutMillis)
-      implements MigrationQuery, NodeQuery.ReadOnly {}
+      implements MigrationQuery<MigrationAnswer.Contents>, ReadOnly<MigrationAnswer.Contents> {}
 
   /**
-   * Asks the coordinators of groups for their offsets. Answered with {@link
-   * MigrationAnswer.OffsetPage}: as many of the first groups as fill a page, at least one.
+   * Asks the coordinators of groups for their offsets. Returns as many of the first groups as fill
+   * a page, at least one.
    *
    * @param partitions the number of the cluster's partitions, which bounds a group's offsets
    */
   record Offsets(String brokers, List<String> groups, int partitions, int timeoutMillis)
-      implements MigrationQuery, NodeQuery.ReadOnly {}
+      implements MigrationQuery<MigrationAnswer.OffsetPage>, ReadOnly<MigrationAnswer.OffsetPage> {}
 }

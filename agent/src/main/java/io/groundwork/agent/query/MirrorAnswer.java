@@ -5,31 +5,26 @@ import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.mirror.WriteBlock;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a {@link MirrorQuery}. */
 public sealed interface MirrorAnswer extends Answer {
-  /**
-   * Returns an answer as the type that its query promises.
-   *
-   * @throws IOException with the reason if the query has failed
-   */
-  static <A extends Answer> A require(Answer answer, Class<A> type) throws IOException {
-    if (!type.isInstance(answer)) {
-      throw new IOException(whyNot(answer));
-    }
-    return type.cast(answer);
-  }
 
-  /** Returns why an answer is not the one that its query promises. */
-  static String whyNot(Answer answer) {
-    if (answer instanceof Silence silence) {
-      return silence.why();
+  /** The outcome of an attempt to reach the source. */
+  sealed interface Contact extends MirrorAnswer {
+    /** Returns the source, or the reason of its silence. */
+    default QueryResult<Source> source() {
+      return this instanceof Silence silence
+          ? new QueryResult.NotYet<>(silence.why())
+          : new QueryResult.Answered<>((Source) this);
     }
-    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
+
+    default Optional<Silence> silence() {
+      return this instanceof Silence silence ? Optional.of(silence) : Optional.empty();
+    }
   }
 
   /**
@@ -40,14 +35,14 @@ public sealed interface MirrorAnswer extends Answer {
    * @param mirrors those that it receives itself, if the user may read their records
    */
   record Source(String clusterId, Map<String, String> topicIds, List<MirrorRecord> mirrors)
-      implements MirrorAnswer {}
+      implements Contact {}
 
   /**
    * No broker of the source has answered, not even with a refusal.
    *
    * @param isListening whether a port accepts connections, perhaps for another protocol
    */
-  record Silence(String why, boolean isListening) implements MirrorAnswer {}
+  record Silence(String why, boolean isListening) implements Contact {}
 
   /**
    * The receiving cluster.

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A question about a mirror between two Kafka clusters, or a change of one of them. Those with a
  * {@link MirrorRoute} or a source go to a worker's host, because only that must reach the source.
  */
-public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
-  /** Marks queries that read the messages of users, which may be compressed. */
-  interface Decompressing {
+public sealed interface MirrorQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.Probed {
+  /** A query that reads the messages of users, which may be compressed. */
+  sealed interface Decompressing<A extends Answer> extends MirrorQuery<A>, ReadOnly<A> {
     /** Returns a directory of Kafka's libraries on the node. The probe has no codecs of its own. */
     String libraries();
   }
@@ -27,17 +27,15 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
    */
   record Site(RestEndpoint worker, String libraries) {}
 
-  /** Answered with {@link MirrorAnswer.Source}, or {@link MirrorAnswer.Silence}. */
   record ReadSource(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<MirrorAnswer.Contact>, ReadOnly<MirrorAnswer.Contact> {}
 
-  /** Answered with {@link MirrorAnswer.Target}. */
   record ReadTarget(ClusterLogin target, MirrorSelection selection, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<MirrorAnswer.Target>, ReadOnly<MirrorAnswer.Target> {}
 
   /**
-   * Examines the topics that an edit selects again. Answered with {@link MirrorAnswer.Topics}:
-   * those with messages that the mirror has not copied.
+   * Examines the topics that an edit selects again. Returns those with messages that the mirror has
+   * not copied.
    *
    * @param copied what the mirror copies now
    * @param positions those that its connector has stored
@@ -49,60 +47,55 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
       ConnectAnswer.Offsets positions,
       String libraries,
       int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+      implements Decompressing<MirrorAnswer.Topics> {}
 
   /**
-   * Stores the record of a mirror. Answered with {@link Answer.Text}.
+   * Stores the record of a mirror.
    *
    * @param stored null to delete it
    */
   record StoreRecord(
       ClusterLogin target, String name, @Nullable MirrorRecord stored, int timeoutMillis)
-      implements MirrorQuery {}
+      implements MirrorQuery<Answer.Text> {}
 
   /**
-   * Compares both clusters. Answered with {@link MirrorAnswer.Readiness}.
+   * Compares both clusters.
    *
    * @param topicIds as recorded
    */
   record Compare(MirrorRoute route, Site site, Map<String, String> topicIds, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {
+      implements Decompressing<MirrorAnswer.Readiness> {
     @Override
     public String libraries() {
       return site.libraries();
     }
   }
 
-  /**
-   * Finds what follows the mirror's stored positions. Answered with {@link MirrorAnswer.Backlog}.
-   */
+  /** Finds what follows the mirror's stored positions. */
   record ReadBacklog(MirrorRoute route, Site site, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {
+      implements Decompressing<MirrorAnswer.Backlog> {
     @Override
     public String libraries() {
       return site.libraries();
     }
   }
 
-  /**
-   * Reads the rights on the selected topics and groups. Answered with {@link MirrorAnswer.Rights}.
-   */
+  /** Reads the rights on the selected topics and groups. */
   record ReadRights(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<MirrorAnswer.Rights>, ReadOnly<MirrorAnswer.Rights> {}
 
-  /** Looks at the clients twice, this far apart. Answered with {@link MirrorAnswer.Clients}. */
+  /** Looks at the clients twice, this far apart. */
   record WatchClients(MirrorRoute route, int apartMillis, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<MirrorAnswer.Clients>, ReadOnly<MirrorAnswer.Clients> {}
 
   /**
    * Finds the positions of the groups by comparing their unread messages with the target's.
-   * Answered with {@link MirrorAnswer.Positions}.
    *
    * @param isCopying whether the mirror may have copied more than its stored positions say
    * @param from {@link MirrorAnswer.Positions#next} of the previous answer; empty at first
    */
   record Translate(MirrorRoute route, Site site, boolean isCopying, String from, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {
+      implements Decompressing<MirrorAnswer.Positions> {
     @Override
     public String libraries() {
       return site.libraries();
@@ -116,10 +109,10 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
    */
   record ReadCheckpoints(
       MirrorRoute route, String libraries, List<String> groups, String from, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+      implements Decompressing<MirrorAnswer.Positions> {}
 
   /**
-   * Needs no worker. Answered with {@link MirrorAnswer.Connectors}.
+   * Needs no worker.
    *
    * @param topic in which the workers store the settings of connectors
    */
@@ -129,45 +122,46 @@ public sealed interface MirrorQuery extends NodeQuery, NodeQuery.Probed {
       String topic,
       String libraries,
       int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+      implements Decompressing<MirrorAnswer.Connectors> {}
 
   /**
-   * Reads all connectors without a worker. Answered with {@link ConnectAnswer.Connectors}: each has
-   * the state that it was told to have, the type unknown, and no tasks.
+   * Reads all connectors without a worker. Each has the state that it was told to have, the type
+   * unknown, and no tasks.
    *
    * @param topic in which the workers store the settings of connectors
    */
   record ReadConfigTopic(ClusterLogin cluster, String topic, String libraries, int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+      implements Decompressing<ConnectAnswer.Connectors> {}
 
-  /** Watches the mirror for a time. Answered with {@link MirrorAnswer.Copies}. */
+  /** Watches the mirror for a time. */
   record ReadCopies(
       ClusterLogin target,
       MirrorSelection selection,
       String libraries,
       int watchedMillis,
       int timeoutMillis)
-      implements MirrorQuery, Decompressing, NodeQuery.ReadOnly {}
+      implements Decompressing<MirrorAnswer.Copies> {}
 
-  /** Commits positions. Answered with {@link Answer.Text}; fails while a group has members. */
+  /** Commits positions. Fails while a group has members. */
   record SetPositions(ClusterLogin target, List<GroupPosition> positions, int timeoutMillis)
-      implements MirrorQuery {}
+      implements MirrorQuery<Answer.Text> {}
 
-  /** Reads them back. Answered with {@link Answer.Text}; fails if one differs. */
+  /** Reads them back. Fails if one differs. */
   record CheckPositions(ClusterLogin target, List<GroupPosition> positions, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
-  /** Answered with {@link MirrorAnswer.Blocks}. */
-  record ReadBlocks(String brokers, int timeoutMillis) implements MirrorQuery, NodeQuery.ReadOnly {}
+  record ReadBlocks(String brokers, int timeoutMillis)
+      implements MirrorQuery<MirrorAnswer.Blocks>, ReadOnly<MirrorAnswer.Blocks> {}
 
-  /** Says what {@link SetBlock} would deny. Answered with {@link MirrorAnswer.BlockScope}. */
+  /** Says what {@link SetBlock} would deny. */
   record PlanBlock(String brokers, MirrorSelection selection, int timeoutMillis)
-      implements MirrorQuery, NodeQuery.ReadOnly {}
+      implements MirrorQuery<MirrorAnswer.BlockScope>, ReadOnly<MirrorAnswer.BlockScope> {}
 
-  /** Denies writing to the selected topics. Answered with {@link Answer.Text}. */
+  /** Denies writing to the selected topics. */
   record SetBlock(String brokers, String name, MirrorSelection selection, int timeoutMillis)
-      implements MirrorQuery {}
+      implements MirrorQuery<Answer.Text> {}
 
-  /** Lifts a block. Answered with {@link Answer.Text}; nothing changes if there is none. */
-  record LiftBlock(String brokers, String name, int timeoutMillis) implements MirrorQuery {}
+  /** Lifts a block. Nothing changes if there is none. */
+  record LiftBlock(String brokers, String name, int timeoutMillis)
+      implements MirrorQuery<Answer.Text> {}
 }

@@ -11,12 +11,12 @@ public record NfsMountStates(List<Mount> mounts) implements Answer {
 
   /**
    * Asks the servers of mounts for their free space, all at once. A mount that has not answered
-   * after half of the timeout hangs. Answered with {@link NfsMountStates}.
+   * after half of the timeout hangs.
    *
    * @param paths the mount points
    */
   public record Query(List<String> paths, int timeoutMillis)
-      implements NodeQuery, NodeQuery.ReadOnly {
+      implements NodeQuery<NfsMountStates>, NodeQuery.ReadOnly<NfsMountStates> {
     public Query {
       paths = List.copyOf(paths);
     }

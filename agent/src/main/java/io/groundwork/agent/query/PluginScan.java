@@ -3,8 +3,7 @@ package io.groundwork.agent.query;
 import java.util.List;
 
 /**
- * Lets a release of Kafka load plug-ins of Kafka Connect, in a process of its own. Answered with
- * {@link Answer.Tree}, or with {@link Answer.Text} if something is not installed yet.
+ * Lets a release of Kafka load plug-ins of Kafka Connect, in a process of its own.
  *
  * @param user runs the process, because it executes the plug-ins' code
  * @param javaHome the directory of the JDK
@@ -13,12 +12,7 @@ import java.util.List;
  */
 public record PluginScan(
     String user, String javaHome, String kafkaHome, List<String> plugins, int timeoutMillis)
-    implements NodeQuery, NodeQuery.ReadOnly {
-  /** The key of what Kafka's tool has printed and logged, without the lines of stack traces. */
-  public static final String LISTING = "listing";
-
-  /** The key of the classes that the release itself brings, one in each line. */
-  public static final String BUILT_IN = "built-in";
+    implements NodeQuery<HostAnswer.Plugins>, NodeQuery.ReadOnly<HostAnswer.Plugins> {
 
   public PluginScan {
     plugins = List.copyOf(plugins);

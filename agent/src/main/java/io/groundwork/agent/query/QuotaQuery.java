@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A question about the quotas of Kafka's users, or a change of them. */
-public sealed interface QuotaQuery extends NodeQuery, NodeQuery.Probed {
+public sealed interface QuotaQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.Probed {
 
   /** Returns host:port of the brokers, separated by commas. */
   String brokers();
@@ -18,9 +18,11 @@ public sealed interface QuotaQuery extends NodeQuery, NodeQuery.Probed {
    */
   record Quota(@Nullable String user, String kind, @Nullable String value) {}
 
-  /** Reads the quotas of users. Answered with {@link Answer.Quotas}. */
-  record Read(String brokers, int timeoutMillis) implements QuotaQuery, NodeQuery.ReadOnly {}
+  /** Reads the quotas of users. */
+  record Read(String brokers, int timeoutMillis)
+      implements QuotaQuery<Answer.Quotas>, ReadOnly<Answer.Quotas> {}
 
-  /** Sets or removes these quotas, and keeps all others. Answered with {@link Answer.Text}. */
-  record Change(String brokers, List<Quota> quotas, int timeoutMillis) implements QuotaQuery {}
+  /** Sets or removes these quotas, and keeps all others. */
+  record Change(String brokers, List<Quota> quotas, int timeoutMillis)
+      implements QuotaQuery<Answer.Text> {}
 }

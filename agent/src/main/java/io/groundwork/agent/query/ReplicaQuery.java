@@ -3,35 +3,29 @@ package io.groundwork.agent.query;
 import java.util.List;
 
 /** A query about the log directories of Kafka's replicas, or about the throttles of their moves. */
-public sealed interface ReplicaQuery extends NodeQuery, NodeQuery.Probed {
+public sealed interface ReplicaQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.Probed {
 
   /** Returns host:port of the brokers, separated by commas. */
   String servers();
 
-  /**
-   * Reads the log directories of a broker with their replicas. Answered with {@link
-   * LogDirectories}.
-   */
+  /** Reads the log directories of a broker with their replicas. */
   record Directories(String servers, int broker, int timeoutMillis)
-      implements ReplicaQuery, NodeQuery.ReadOnly {}
+      implements ReplicaQuery<LogDirectories>, ReadOnly<LogDirectories> {}
 
   /**
    * Makes brokers move replicas to other log directories. A replica that a broker does not have yet
-   * is created there later. Answered with {@link Answer.Text}.
+   * is created there later.
    */
   record Place(String servers, List<ReplicaPlace> places, int timeoutMillis)
-      implements ReplicaQuery {}
+      implements ReplicaQuery<Answer.Text> {}
 
-  /**
-   * Finds the throttles that {@link SetOwnThrottles} has set. Answered with {@link
-   * Answer.Throttled}.
-   */
+  /** Finds the throttles that {@link SetOwnThrottles} has set. */
   record ReadOwnThrottles(String servers, int timeoutMillis)
-      implements ReplicaQuery, NodeQuery.ReadOnly {}
+      implements ReplicaQuery<Answer.Throttled>, ReadOnly<Answer.Throttled> {}
 
   /**
    * Throttles exactly these moves, in a way that later runs recognize, and removes what an earlier
-   * such query has set. Throttles of others stay as they are. Answered with {@link Answer.Text}.
+   * such query has set. Throttles of others stay as they are.
    *
    * @param bytesPerSecond limit for each broker that has none of its own
    * @param moves between brokers
@@ -46,5 +40,5 @@ public sealed interface ReplicaQuery extends NodeQuery, NodeQuery.Probed {
       List<Integer> movingWithin,
       boolean keepsWritable,
       int timeoutMillis)
-      implements ReplicaQuery {}
+      implements ReplicaQuery<Answer.Text> {}
 }

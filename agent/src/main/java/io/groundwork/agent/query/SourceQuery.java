@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks whether a node can get something from outside, without getting it. Answered with the proof
- * as {@link Answer.Text}. Fails permanently if it cannot; another failure means that this is
- * unknown.
+ * Asks whether a node can get something from outside, without getting it. Fails permanently if it
+ * cannot; another failure means that this is unknown.
  */
-public sealed interface SourceQuery extends NodeQuery, NodeQuery.ReadOnly {
+public sealed interface SourceQuery
+    extends NodeQuery<Answer.Text>, NodeQuery.ReadOnly<Answer.Text> {
 
   /**
    * Tries the installation of the packages that the node does not have yet.

@@ -60,18 +60,16 @@ public record ClusterDns(boolean forwards) implements Resource {
   /** Returns CoreDNS's configuration as the content of a JSON string; empty if it is unknown. */
   private static String corefile(NodeView node) {
     String path = "/api/v1/namespaces/" + NAMESPACE + "/configmaps/coredns";
-    Answer answer = node.ask(new KubernetesQuery.Read(path, MILLIS));
-    Matcher found = COREFILE.matcher(answer instanceof Answer.Text text ? text.text() : "");
+    String json = node.ask(new KubernetesQuery.Read(path, MILLIS)).mapOrElse(Answer.Text::text, "");
+    Matcher found = COREFILE.matcher(json);
     return found.find() ? found.group(1) : "";
   }
 
   private static boolean isDown(NodeView node) {
     List<String> ready = List.of(".status.readyReplicas");
-    Answer answer =
-        node.ask(
-            new KubernetesQuery.Objects(
-                "deployments", NAMESPACE, "k8s-app=kube-dns", ready, MILLIS));
-    return answer instanceof Answer.Text text && text.text().isBlank();
+    KubernetesQuery.Objects query =
+        new KubernetesQuery.Objects("deployments", NAMESPACE, "k8s-app=kube-dns", ready, MILLIS);
+    return node.ask(query).matches(table -> table.text().isBlank());
   }
 
   /**

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -66,14 +65,11 @@ public record ConditionalCommand(
     if (!creates.isEmpty()) {
       return node.stat(creates) == null ? creates + " does not exist" : "";
     }
-    Answer answer = node.ask(new NodeQuery.ExitCode(unless, seconds * 1000));
-    if (!(answer instanceof Answer.Text text)) {
-      throw new IOException(
-          "its condition failed: "
-              + (answer instanceof Answer.Failure failure ? failure.reason() : answer));
-    }
-    String code = text.text();
-    return code.equals("0") ? "" : line(unless) + ": exit code " + code;
+    long code =
+        node.ask(new NodeQuery.ExitCode(unless, seconds * 1000))
+            .orThrow(why -> new IOException("its condition failed: " + why))
+            .value();
+    return code == 0 ? "" : line(unless) + ": exit code " + code;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.groundwork.agent.node.Node.Staging;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.ParentDirectories;
 import io.groundwork.agent.resource.files.TreeRemoval;
@@ -56,11 +57,11 @@ public record ContainerImages(String name, String algorithm, String digest, long
     }
     TreeSet<String> missing = new TreeSet<>();
     new String(node.read(record(), MOST), StandardCharsets.UTF_8).lines().forEach(missing::add);
-    Answer answer = node.ask(new KubernetesQuery.Images(MILLIS));
-    if (!(answer instanceof Answer.Text present)) {
+    QueryResult<Answer.Text> present = node.ask(new KubernetesQuery.Images(MILLIS));
+    if (!present.isAnswered()) {
       return Drift.of("images", "unknown, the container runtime does not answer", "present");
     }
-    present.text().lines().forEach(missing::remove);
+    present.answer().text().lines().forEach(missing::remove);
     return new Drift.Collector().compare("missing", String.join(", ", missing), "").drift();
   }
 

@@ -30,16 +30,11 @@ public final class FormerMemberSearch {
 
   /** Looks at the processes as they are now. */
   FormerMemberSearch(NodeView node) throws IOException {
-    Answer answer = node.ask(new FormerProcesses.Query(MILLIS));
-    if (!(answer instanceof FormerProcesses found)) {
-      throw new IOException(
-          "the running processes cannot be listed: "
-              + (answer instanceof Answer.Failure failure
-                  ? failure.reason()
-                  : "unexpected answer"));
-    }
     this.node = node;
-    this.processes = found.processes();
+    this.processes =
+        node.ask(new FormerProcesses.Query(MILLIS))
+            .orThrow(why -> new IOException("the running processes cannot be listed: " + why))
+            .processes();
   }
 
   /** Answers the query. */

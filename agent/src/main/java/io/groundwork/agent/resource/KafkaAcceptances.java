@@ -81,7 +81,7 @@ public record KafkaAcceptances(String unit, String brokers, Route route, List<Ac
       Map<String, TopicState> states;
       try {
         List<String> names = some.stream().map(Acceptance::topic).distinct().toList();
-        states = new TopicReader(brokers, node::ask).describe(names).byName();
+        states = new TopicReader(brokers, node).describe(names).byName();
       } catch (IOException e) {
         return List.of();
       }

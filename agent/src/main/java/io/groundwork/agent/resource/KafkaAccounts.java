@@ -5,13 +5,14 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.AccountReview;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorQuery;
-import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.QueryTarget;
 import io.groundwork.agent.query.WantedAccounts;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -105,12 +105,13 @@ public record KafkaAccounts(
       wanted.forEach((what, state) -> drift.compare(what, unknown, state));
       return drift.drift();
     }
-    Answer answer = node.ask(new KafkaQuery.Accounts(brokers, logins, passwords, READ_MILLIS));
-    if (!(answer instanceof Answer.Tree tree)) {
+    QueryResult<ClusterAnswer.Accounts> result =
+        node.ask(new KafkaQuery.Accounts(brokers, logins, passwords, READ_MILLIS));
+    if (!result.isAnswered()) {
       wanted.forEach((what, state) -> drift.compare(what, UNANSWERED, state));
       return drift.drift();
     }
-    Map<String, String> present = tree.data();
+    Map<String, String> present = result.answer().states();
     if (onlyAdds) {
       passwords.keySet().stream()
           .filter(user -> !ConnectNames.isAccount(user))
@@ -124,7 +125,7 @@ public record KafkaAccounts(
           (what, state) -> drift.compare(what, state, wanted.getOrDefault(what, REMOVED)));
     } else if (!onlyAdds && !wanted.keySet().containsAll(present.keySet())) {
       try {
-        for (String what : review(node::ask).review().takenAway()) {
+        for (String what : review(node).review().takenAway()) {
           drift.compare(what, GRANTED, REMOVED);
         }
       } catch (IOException e) {
@@ -140,7 +141,7 @@ public record KafkaAccounts(
    *
    * @throws IOException if the cluster does not answer
    */
-  public Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
+  public Reviewed review(QueryTarget cluster) throws IOException {
     List<String> users = passwords.keySet().stream().sorted().toList();
     Reviewed first =
         review(
@@ -159,35 +160,27 @@ public record KafkaAccounts(
         : review(cluster, first.wanted().withDeletedConnectors(deleted));
   }
 
-  private Reviewed review(Function<NodeQuery.ReadOnly, Answer> cluster, WantedAccounts wanted)
-      throws IOException {
-    Answer answer = cluster.apply(new KafkaQuery.ReviewAccounts(brokers, wanted, READ_MILLIS));
-    if (answer instanceof AccountReview review) {
-      return new Reviewed(wanted, review);
-    }
-    throw new IOException(why(answer));
+  private Reviewed review(QueryTarget cluster, WantedAccounts wanted) throws IOException {
+    return new Reviewed(
+        wanted, cluster.ask(new KafkaQuery.ReviewAccounts(brokers, wanted, READ_MILLIS)).orThrow());
   }
 
-  private Set<String> connectors(Function<NodeQuery.ReadOnly, Answer> cluster) throws IOException {
+  private Set<String> connectors(QueryTarget cluster) throws IOException {
     List<String> failures = new ArrayList<>();
     for (String directory : libraries) {
-      Answer answer =
-          cluster.apply(
+      QueryResult<ConnectAnswer.Connectors> connectors =
+          cluster.ask(
               new MirrorQuery.ReadConfigTopic(
                   ClusterLogin.ofMember(brokers),
                   ConnectNames.CONFIG_TOPIC,
                   directory,
                   READ_MILLIS));
-      if (answer instanceof ConnectAnswer.Connectors connectors) {
-        return connectors.byName().keySet();
+      if (connectors.isAnswered()) {
+        return connectors.answer().byName().keySet();
       }
-      failures.add(why(answer));
+      failures.add(connectors.why());
     }
     throw new IOException("the connectors cannot be read: " + String.join("; ", failures));
-  }
-
-  private static String why(Answer answer) {
-    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
   }
 
   private static Drift distinct(Drift drift) {
@@ -207,8 +200,7 @@ public record KafkaAccounts(
     changed.keySet().removeIf(user -> !drift.has(KafkaQuery.Accounts.USER + user));
     String unused =
         node.change(
-            new KafkaQuery.ChangeAccounts(
-                brokers, changed, review(node::ask).wanted(), CHANGE_MILLIS));
+            new KafkaQuery.ChangeAccounts(brokers, changed, review(node).wanted(), CHANGE_MILLIS));
     BrokerAgreement.await(this, node);
   }
 }

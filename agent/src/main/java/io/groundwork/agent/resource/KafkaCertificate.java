@@ -2,14 +2,14 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -66,11 +66,11 @@ public record KafkaCertificate(
     if (machine.unit(unit).mainPid() == 0) {
       return Drift.NONE;
     }
-    Map<String, String> seen = seen(machine);
-    if (seen.isEmpty()) {
+    QueryResult<HostAnswer.Certificate> seen = seen(machine);
+    if (!seen.isAnswered()) {
       // A closed port belongs to a process that starts, with the new files. One that is only slow
       // may still accept retired keys.
-      if (!(machine.ask(new NodeQuery.Connect(host, port, MILLIS)) instanceof Answer.Text)) {
+      if (!machine.ask(new NodeQuery.Connect(host, port, MILLIS)).isAnswered()) {
         return Drift.NONE;
       }
       seen = seen(machine);
@@ -78,20 +78,17 @@ public record KafkaCertificate(
     return compare(seen);
   }
 
-  /** Returns what the process shows; empty if it does not answer. */
-  private Map<String, String> seen(NodeView machine) {
-    Answer answer = machine.ask(new NodeQuery.TlsServer(host, port, MILLIS));
-    return answer instanceof Answer.Tree tree ? tree.data() : Map.of();
+  /** Returns what the process shows. */
+  private QueryResult<HostAnswer.Certificate> seen(NodeView machine) {
+    return machine.ask(new NodeQuery.TlsServer(host, port, MILLIS));
   }
 
-  private Drift compare(Map<String, String> seen) {
-    String shown =
-        certificate.equals(seen.get(NodeQuery.TlsServer.CHAIN))
-            ? certificate
-            : seen.getOrDefault(NodeQuery.TlsServer.CERTIFICATE, "");
+  private Drift compare(QueryResult<HostAnswer.Certificate> result) {
+    HostAnswer.Certificate seen = result.orElse(new HostAnswer.Certificate("", "", ""));
+    String shown = certificate.equals(seen.chainDigest()) ? certificate : seen.digest();
     return new Drift.Collector()
         .compare("certificate", certificate.isEmpty() ? "" : shown, certificate)
-        .compare("authorities", seen.getOrDefault(NodeQuery.TlsServer.AUTHORITIES, ""), authorities)
+        .compare("authorities", seen.authorities(), authorities)
         .drift();
   }
 

@@ -3,8 +3,9 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -51,11 +52,12 @@ public record KafkaClusterSettings(
     String unknown = "";
     UnitState broker = node.unit(unit);
     if (broker.mainPid() > 0) {
-      Answer answer = node.ask(new KafkaQuery.ClusterSettings(brokers, READ_MILLIS));
-      if (answer instanceof Answer.Tree tree) {
+      QueryResult<ClusterAnswer.Settings> result =
+          node.ask(new KafkaQuery.ClusterSettings(brokers, READ_MILLIS));
+      if (result.isAnswered()) {
         // Kafka does not list features that are switched off.
         features.keySet().forEach(name -> present.put(name, OFF));
-        present.putAll(tree.data());
+        present.putAll(result.answer().byName());
       } else {
         unknown = UNANSWERED;
       }
@@ -100,11 +102,6 @@ public record KafkaClusterSettings(
 
   /** Reads again what was unknown, so that an initial default never replaces a stored one. */
   private Map<String, String> read(NodeView node) throws IOException {
-    Answer answer = node.ask(new KafkaQuery.ClusterSettings(brokers, CHANGE_MILLIS));
-    if (answer instanceof Answer.Tree tree) {
-      return tree.data();
-    }
-    throw new IOException(
-        answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
+    return node.ask(new KafkaQuery.ClusterSettings(brokers, CHANGE_MILLIS)).orThrow().byName();
   }
 }

@@ -10,6 +10,7 @@ import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.ConnectorState.Target;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
@@ -141,17 +142,14 @@ public record KafkaConnector(
   private Seen read(NodeView node) throws IOException {
     List<String> reasons = new ArrayList<>();
     for (RestEndpoint port : ports) {
-      Answer answer = node.ask(new ConnectQuery.Connectors(port, READ_MILLIS));
-      if (answer instanceof ConnectAnswer.Connectors all) {
-        return new Seen(port, all.byName().get(name));
+      QueryResult<ConnectAnswer.Connectors> result =
+          node.ask(new ConnectQuery.Connectors(port, READ_MILLIS));
+      if (result.isAnswered()) {
+        return new Seen(port, result.answer().byName().get(name));
       }
-      reasons.add(reason(answer));
+      reasons.add(result.why());
     }
     throw new IOException(String.join("; ", reasons));
-  }
-
-  private static String reason(Answer answer) {
-    return answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
   }
 
   /** Stops a connector before it gets new settings, and resumes it only afterwards. */
@@ -164,7 +162,7 @@ public record KafkaConnector(
       return;
     }
     boolean changesSettings = present == null || !present.settings().equals(settings);
-    List<ConnectQuery> changes = new ArrayList<>();
+    List<ConnectQuery<Answer.Text>> changes = new ArrayList<>();
     if (changesSettings) {
       validate(node, port);
       changes.add(new ConnectQuery.Put(port, name, settings, state, CHANGE_MILLIS));
@@ -178,17 +176,16 @@ public record KafkaConnector(
         changes.add(new ConnectQuery.Restart(port, name, CHANGE_MILLIS));
       }
     }
-    for (ConnectQuery change : changes) {
+    for (ConnectQuery<Answer.Text> change : changes) {
       String unused = node.change(change);
     }
     awaitResult(node, port, present != null);
   }
 
   private void validate(NodeView node, RestEndpoint port) throws IOException {
-    Answer answer = node.ask(new ConnectQuery.Validate(port, settings, CHANGE_MILLIS));
-    if (!(answer instanceof ConnectAnswer.Validation verdict)) {
-      throw new IOException("its settings cannot be validated: " + reason(answer));
-    }
+    ConnectAnswer.Validation verdict =
+        node.ask(new ConnectQuery.Validate(port, settings, CHANGE_MILLIS))
+            .orThrow(why -> new IOException("its settings cannot be validated: " + why));
     List<String> objections = verdict.objections(settings);
     if (!objections.isEmpty()) {
       throw new IOException(String.join("; ", objections));
@@ -196,11 +193,12 @@ public record KafkaConnector(
   }
 
   private void awaitResult(NodeView node, RestEndpoint port, boolean existed) throws IOException {
-    Answer answer = node.ask(ConnectQuery.Await.after(port, name, state, needsTask, existed));
-    if (!(answer instanceof Answer.Text)) {
+    QueryResult<Answer.Text> result =
+        node.ask(ConnectQuery.Await.after(port, name, state, needsTask, existed));
+    if (!result.isAnswered()) {
       throw new IOException(
           "the change is stored, but the connector has not followed: "
-              + reason(answer)
+              + result.why()
               + " · With unchanged settings, only 'groundwork restart --connector "
               + name
               + "' tries again");

@@ -7,6 +7,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.util.List;
@@ -34,9 +35,11 @@ public record KafkaLiftedBlocks(String unit, String brokers, List<String> names)
     UnitState broker = node.unit(unit);
     if (broker.mainPid() == 0) {
       names.forEach(name -> drift.compare(name, KafkaResource.unknown(broker), LIFTED));
-    } else if (node.ask(new MirrorQuery.ReadBlocks(brokers, MILLIS))
-        instanceof MirrorAnswer.Blocks blocks) {
-      blocks.all().stream()
+      return drift.drift();
+    }
+    QueryResult<MirrorAnswer.Blocks> blocks = node.ask(new MirrorQuery.ReadBlocks(brokers, MILLIS));
+    if (blocks.isAnswered()) {
+      blocks.answer().all().stream()
           .filter(block -> names.contains(block.name()))
           .forEach(
               block ->

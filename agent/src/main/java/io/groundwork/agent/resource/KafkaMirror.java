@@ -10,12 +10,12 @@ import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -49,7 +49,8 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
       return Drift.of(
           "source", worker.load().equals("loaded") ? "unknown until the worker runs" : "", servers);
     }
-    if (!(readTarget(node, route.selection()) instanceof MirrorAnswer.Target target)) {
+    MirrorAnswer.Target target = readTarget(node, route.selection()).optional().orElse(null);
+    if (target == null) {
       return Drift.of("source", UNANSWERED, servers);
     }
     MirrorRecord stored = target.mirrors().get(route.name());
@@ -74,7 +75,7 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
         .drift();
   }
 
-  private Answer readTarget(NodeView node, MirrorSelection selection) {
+  private QueryResult<MirrorAnswer.Target> readTarget(NodeView node, MirrorSelection selection) {
     return node.ask(new MirrorQuery.ReadTarget(route.target(), selection, READ_MILLIS));
   }
 
@@ -85,8 +86,7 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    MirrorAnswer.Target target =
-        MirrorAnswer.require(readTarget(node, route.selection()), MirrorAnswer.Target.class);
+    MirrorAnswer.Target target = readTarget(node, route.selection()).orThrow();
     if (DeletedRecord.isPossible(route.name(), target)) {
       target =
           DeletedRecord.replace(route, target, connector(node), each -> readTarget(node, each));
@@ -103,16 +103,18 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
     BrokerAgreement.await(this, node);
   }
 
-  private Answer readSource(NodeView node) {
-    return node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), CHANGE_MILLIS));
+  private QueryResult<MirrorAnswer.Source> readSource(NodeView node) {
+    return node.ask(new MirrorQuery.ReadSource(route.source(), route.selection(), CHANGE_MILLIS))
+        .flatMap(MirrorAnswer.Contact::source);
   }
 
   /** Returns the connector that copies the messages; null if no worker shows one. */
   private @Nullable MirrorConnector connector(NodeView node) {
     for (RestEndpoint port : ports) {
-      if (node.ask(new ConnectQuery.Connectors(port, READ_MILLIS))
-          instanceof ConnectAnswer.Connectors all) {
-        ConnectorState own = all.byName().get(route.selection().messagesConnector());
+      QueryResult<ConnectAnswer.Connectors> all =
+          node.ask(new ConnectQuery.Connectors(port, READ_MILLIS));
+      if (all.isAnswered()) {
+        ConnectorState own = all.answer().byName().get(route.selection().messagesConnector());
         return own == null ? null : MirrorConnector.of(own.settings());
       }
     }
@@ -127,12 +129,12 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
     return !stored.origin().servers().equals(route.source().servers())
         || !stored.prefix().equals(route.selection().prefix())
         || !stored.topics().equals(topics(stored))
-        || (!stored.origin().isKnown() && readSource(node) instanceof MirrorAnswer.Source);
+        || (!stored.origin().isKnown() && readSource(node).isAnswered());
   }
 
   private MirrorRecord withRoute(
       @Nullable MirrorRecord stored, MirrorAnswer.Target target, NodeView node) throws IOException {
-    MirrorAnswer.Source source = MirrorAnswer.require(readSource(node), MirrorAnswer.Source.class);
+    MirrorAnswer.Source source = readSource(node).orThrow();
     List<MirrorConflict> conflicts = MirrorConflict.find(route.selection(), source, target);
     if (!conflicts.isEmpty()) {
       throw new IOException(conflicts.get(0).toString());

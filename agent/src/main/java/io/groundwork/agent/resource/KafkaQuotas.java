@@ -4,6 +4,7 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.resource.drift.Drift;
@@ -58,10 +59,12 @@ public record KafkaQuotas(String unit, String brokers, Part part, List<Quota> qu
     String missing = NONE;
     if (broker.mainPid() == 0) {
       missing = KafkaResource.unknown(broker);
-    } else if (node.ask(new QuotaQuery.Read(brokers, READ_MILLIS)) instanceof Answer.Quotas read) {
-      read.quotas().forEach(quota -> present.put(name(quota), value(quota)));
     } else {
-      missing = UNANSWERED;
+      QueryResult<Answer.Quotas> read = node.ask(new QuotaQuery.Read(brokers, READ_MILLIS));
+      read.map(Answer.Quotas::quotas)
+          .orElse(List.of())
+          .forEach(quota -> present.put(name(quota), value(quota)));
+      missing = read.isAnswered() ? NONE : UNANSWERED;
     }
     Drift.Collector drift = new Drift.Collector();
     for (Quota quota : quotas) {

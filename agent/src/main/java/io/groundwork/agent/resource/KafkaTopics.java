@@ -207,6 +207,6 @@ public record KafkaTopics(
   }
 
   private TopicReader reader(NodeView node) {
-    return new TopicReader(brokers, node::ask);
+    return new TopicReader(brokers, node);
   }
 }

@@ -4,6 +4,7 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.drift.Drift;
@@ -99,7 +100,7 @@ public record KubernetesMember(
   }
 
   @Override
-  public NodeQuery credentialsQuery() {
+  public NodeQuery<ClusterAnswer.Credentials> credentialsQuery() {
     return new KubernetesQuery.JoinCredentials(issuerConfig, CREDENTIAL_MILLIS);
   }
 

@@ -5,6 +5,7 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -64,12 +65,13 @@ public record KubernetesNodeLabels(
             ".metadata.labels",
             ".spec.taints",
             ".metadata.annotations." + annotation());
-    Answer answer = view.ask(new KubernetesQuery.Objects("nodes", "", "", columns, MILLIS));
-    if (!(answer instanceof Answer.Text found)) {
-      String why = answer instanceof Answer.Failure failure ? failure.reason() : "";
-      return missing("labels", "unknown: " + why);
+    QueryResult<Answer.Text> found =
+        view.ask(new KubernetesQuery.Objects("nodes", "", "", columns, MILLIS));
+    if (!found.isAnswered()) {
+      return missing("labels", "unknown: " + found.why());
     }
     return found
+        .answer()
         .text()
         .lines()
         // An answer ends with its last character, so that empty columns may be missing.

@@ -3,9 +3,10 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.Differences;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,17 +70,17 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     if (text.isEmpty()) {
       return Drift.of("manifest", "not on the node yet", "applied");
     }
-    Answer answer = node.ask(new Differences(text, MILLIS));
-    if (answer instanceof Answer.Failure failure) {
-      return NEW_NAMESPACE.matcher(failure.reason()).find()
+    QueryResult<ClusterAnswer.Differences> result = node.ask(new Differences(text, MILLIS));
+    if (!result.isAnswered()) {
+      return NEW_NAMESPACE.matcher(result.why()).find()
           ? Drift.of("namespace", "missing", "present, with these objects")
-          : Drift.of(UNKNOWN, "unknown: " + failure.reason(), "as in the manifest");
+          : Drift.of(UNKNOWN, "unknown: " + result.why(), "as in the manifest");
     }
     Drift.Collector drift = new Drift.Collector();
-    if (answer instanceof Answer.Tree tree) {
-      for (Map.Entry<String, String> object : tree.data().entrySet()) {
-        drift.add(difference(object.getKey(), object.getValue()));
-      }
+    result.answer().byObject().forEach((object, diff) -> drift.add(difference(object, diff)));
+    String conflicts = result.answer().conflicts();
+    if (!conflicts.isEmpty()) {
+      drift.add(new Difference("changed outside Groundwork", conflicts, "as in the inventory"));
     }
     return drift.drift();
   }
@@ -95,9 +95,6 @@ public record KubernetesObjects(String name, String manifest, String path) imple
   }
 
   private static Difference difference(String object, String diff) {
-    if (object.equals(Differences.CONFLICT)) {
-      return new Difference("changed outside Groundwork", diff, "as in the inventory");
-    }
     return diff.isEmpty()
         ? new Difference(object, "", "present")
         : new Difference(object, without(diff, '+'), without(diff, '-'));
@@ -203,15 +200,11 @@ public record KubernetesObjects(String name, String manifest, String path) imple
       }
       Drift.Collector drift = new Drift.Collector();
       for (ObjectName object : objects(text(node, manifest, path))) {
-        Answer answer =
-            node.ask(
-                new KubernetesQuery.Objects(
-                    object.kind(), object.namespace(), "", List.of(".metadata.name"), MILLIS));
-        if (answer instanceof Answer.Text found
-            && found.text().lines().anyMatch(object.name()::equals)) {
+        KubernetesQuery.Objects query =
+            new KubernetesQuery.Objects(
+                object.kind(), object.namespace(), "", List.of(".metadata.name"), MILLIS);
+        if (node.ask(query).orThrow().text().lines().anyMatch(object.name()::equals)) {
           drift.add(new Difference(object.toString(), "present", ""));
-        } else if (answer instanceof Answer.Failure failure) {
-          throw new IOException(failure.reason());
         }
       }
       return drift.drift();

@@ -103,12 +103,9 @@ public record PulsarTokens(String path, String namespace, String release, List<S
 
   /** Returns the private and the public key that the cluster has; empty if it has none. */
   private Optional<List<String>> keysInCluster(NodeView node) throws IOException {
-    Answer answer =
-        node.ask(new KubernetesQuery.Objects("secrets", namespace, "", COLUMNS, MILLIS));
-    if (!(answer instanceof Answer.Text secrets)) {
-      String why = answer instanceof Answer.Failure failure ? failure.reason() : "no answer";
-      throw new IOException("the keys in the cluster cannot be read: " + why);
-    }
+    Answer.Text secrets =
+        node.ask(new KubernetesQuery.Objects("secrets", namespace, "", COLUMNS, MILLIS))
+            .orThrow(why -> new IOException("the keys in the cluster cannot be read: " + why));
     return secrets
         .text()
         .lines()

@@ -3,7 +3,7 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
@@ -199,8 +199,8 @@ public sealed interface Resource
     /** Returns the host that issues the credentials; empty if none are needed. */
     String issuer();
 
-    /** Returns the query to that host, which is answered with {@link Answer.Tree}. */
-    NodeQuery credentialsQuery();
+    /** Returns the query to that host. */
+    NodeQuery<ClusterAnswer.Credentials> credentialsQuery();
 
     /** Returns the same resource with the credentials. */
     Resource withCredentials(Map<String, String> issued);

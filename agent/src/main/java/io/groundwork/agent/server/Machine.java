@@ -23,7 +23,7 @@ public interface Machine {
    *
    * @param queryHandler answers queries to live systems
    */
-  NodeView view(List<Resource> resources, Function<NodeQuery, Answer> queryHandler);
+  NodeView view(List<Resource> resources, Function<NodeQuery<?>, Answer> queryHandler);
 
   /**
    * Returns the node for changes.
@@ -31,7 +31,7 @@ public interface Machine {
    * @param fetcher fetches tarballs
    * @param queryHandler executes queries that change a live system
    */
-  Node node(ArchiveFetcher fetcher, Function<NodeQuery, Answer> queryHandler);
+  Node node(ArchiveFetcher fetcher, Function<NodeQuery<?>, Answer> queryHandler);
 
   /** Gathers the facts of the node, including the requested paths. */
   Facts facts(List<String> evidence) throws IOException;

@@ -2,6 +2,8 @@ package io.groundwork.agent.topics;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.QueryTarget;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicChange;
 import io.groundwork.agent.query.TopicContents;
@@ -11,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param brokers host:port of the brokers, separated by commas
  */
-public record TopicReader(String brokers, Function<NodeQuery.ReadOnly, Answer> cluster) {
+public record TopicReader(String brokers, QueryTarget cluster) {
   /** The most topics for one query or resource, which must fit into one message to the agent. */
   public static final int BATCH = 1000;
 
@@ -39,23 +40,18 @@ public record TopicReader(String brokers, Function<NodeQuery.ReadOnly, Answer> c
 
   /** Reads topics with their settings. */
   public TopicAnswer.Topics describe(List<String> names) throws IOException {
-    return ask(
-        new TopicQuery.Describe(brokers, names, true, millis(names)), TopicAnswer.Topics.class);
+    return ask(new TopicQuery.Describe(brokers, names, true, millis(names)));
   }
 
   /** Reads the partitions of topics, without their settings. */
   public TopicAnswer.Topics locate(List<String> names) throws IOException {
-    return ask(
-        new TopicQuery.Describe(brokers, names, false, millis(names)), TopicAnswer.Topics.class);
+    return ask(new TopicQuery.Describe(brokers, names, false, millis(names)));
   }
 
   /** Reads what topics hold; see {@link TopicQuery.Measure}. */
   public Map<String, TopicContents> measure(List<String> names, Map<String, Long> ages)
       throws IOException {
-    return ask(
-            new TopicQuery.Measure(brokers, names, ages, 2 * millis(names)),
-            TopicAnswer.Contents.class)
-        .byName();
+    return ask(new TopicQuery.Measure(brokers, names, ages, 2 * millis(names))).byName();
   }
 
   /** Returns what the changes would delete, by topic; without the topics that lose nothing. */
@@ -85,28 +81,16 @@ public record TopicReader(String brokers, Function<NodeQuery.ReadOnly, Answer> c
   Map<String, String> rejections(List<TopicChange> changes) throws IOException {
     return changes.isEmpty()
         ? Map.of()
-        : ask(
-                new TopicQuery.Validate(brokers, changes, millis(changes)),
-                TopicAnswer.Rejections.class)
-            .byName();
+        : ask(new TopicQuery.Validate(brokers, changes, millis(changes))).byName();
   }
 
   private static int millis(List<?> topics) {
     return MILLIS + MILLIS_PER_TOPIC * topics.size();
   }
 
-  private <A extends TopicAnswer> A ask(NodeQuery.ReadOnly query, Class<A> type)
-      throws IOException {
-    Answer answer = cluster.apply(query);
-    if (type.isInstance(answer)) {
-      return type.cast(answer);
-    }
-    if (answer instanceof Answer.Failure failure) {
-      throw failure.permanent()
-          ? new RefusedReadException(failure.reason())
-          : new IOException(failure.reason());
-    }
-    throw new IOException("unexpected answer");
+  private <A extends Answer> A ask(NodeQuery.ReadOnly<A> query) throws IOException {
+    QueryResult<A> result = cluster.ask(query);
+    return result.orThrow(result.isFailed() ? RefusedReadException::new : IOException::new);
   }
 
   /** Thrown if Kafka would give the same answer again. */

@@ -38,6 +38,7 @@ final class Codecs {
         boolean isNumbers = arguments[0] == Integer.class && arguments[1] == Long.class;
         return new MapCodec(of(arguments[0]), of(arguments[1]), isNumbers);
       }
+      return of(generic.getRawType());
     }
     throw new IllegalArgumentException(type + " cannot be sent");
   }

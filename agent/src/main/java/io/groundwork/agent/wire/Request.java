@@ -50,7 +50,7 @@ public sealed interface Request {
   record Apply(List<Resource> resources) implements Request {}
 
   /** Sends a query to a live system. Answered with {@link Reply.Answered}. */
-  record Query(NodeQuery query) implements Request {}
+  record Query(NodeQuery<?> query) implements Request {}
 
   /** Diagnoses a service that does not work. Answered with {@link Reply.Diagnosed}. */
   record Diagnose(DiagnosisRequest diagnosisRequest) implements Request {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.HostAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class FormerQueriesTest {
     machine = new ProcessMachine(root);
   }
 
-  private Answer ask(FormerQuery query) {
+  private Answer ask(FormerQuery<?> query) {
     return new FormerQueries(root).answer(query);
   }
 
@@ -34,14 +35,9 @@ class FormerQueriesTest {
 
     assertThat(ask(new FormerQuery.Paths(List.of("/etc/kafka", "/empty", "/missing"), 1)))
         .isEqualTo(
-            new Answer.Tree(
-                Map.of(
-                    "real /etc/kafka",
-                    "/opt/kafka/config",
-                    "taken /etc/kafka",
-                    "",
-                    "real /empty",
-                    "/empty")));
+            new HostAnswer.Paths(
+                Map.of("/etc/kafka", "/opt/kafka/config", "/empty", "/empty"),
+                List.of("/etc/kafka")));
   }
 
   @Test

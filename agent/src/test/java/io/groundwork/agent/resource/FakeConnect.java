@@ -36,7 +36,7 @@ final class FakeConnect {
             "source", settings, own, state == State.STOPPED ? List.of() : List.of(task)));
   }
 
-  Answer answer(ConnectQuery query) {
+  Answer answer(ConnectQuery<?> query) {
     if (!query.worker().equals(PORT)) {
       return new Answer.Failure(query.worker().address() + ": connection refused", false);
     } else if (query instanceof ConnectQuery.Connectors) {

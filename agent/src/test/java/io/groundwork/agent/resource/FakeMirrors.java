@@ -37,7 +37,7 @@ final class FakeMirrors {
         ClusterLogin.ofMember("b1:9092"));
   }
 
-  Answer answer(MirrorQuery query) {
+  Answer answer(MirrorQuery<?> query) {
     if (query instanceof MirrorQuery.ReadSource) {
       return isSourceGone
           ? new MirrorAnswer.Silence("no broker answers", false)

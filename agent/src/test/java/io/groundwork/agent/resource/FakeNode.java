@@ -273,7 +273,7 @@ public final class FakeNode extends GoldenCaseState implements Node {
    * the failure.
    */
   @Override
-  public String change(NodeQuery query) throws IOException {
+  public String change(NodeQuery<Answer.Text> query) throws IOException {
     CommandResult commandResult =
         run(Duration.ZERO, List.of("ask", query.getClass().getSimpleName()));
     if (commandResult.exitCode() != 0) {
@@ -283,7 +283,7 @@ public final class FakeNode extends GoldenCaseState implements Node {
   }
 
   @Override
-  public Answer ask(NodeQuery.ReadOnly query) {
+  public Answer send(NodeQuery.ReadOnly<?> query) {
     if (query instanceof KubernetesQuery.Objects objects
         && facts.containsKey("reply " + objects.kind())) {
       return answer(objects.kind());

@@ -23,7 +23,7 @@ final class FakeTopics {
 
   final Map<String, TopicState> topics = new TreeMap<>();
   final List<QuotaQuery.Quota> quotas = new ArrayList<>();
-  final List<NodeQuery> queries = new ArrayList<>();
+  final List<NodeQuery<?>> queries = new ArrayList<>();
 
   /** The type of query that fails. */
   Class<?> failing = Void.class;
@@ -34,7 +34,7 @@ final class FakeTopics {
     topics.put(name, new TopicState(all, own, DEFAULTS, List.of()));
   }
 
-  Answer answer(NodeQuery query) {
+  Answer answer(NodeQuery<?> query) {
     queries.add(query);
     if (failing.isInstance(query)) {
       return new Answer.Failure("timed out", false);

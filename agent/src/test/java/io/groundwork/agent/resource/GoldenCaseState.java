@@ -7,6 +7,8 @@ import io.groundwork.agent.node.FirewallState;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -173,7 +175,10 @@ public abstract class GoldenCaseState {
       return new Answer.Failure(fact("refuse " + kind), false);
     }
     if (facts.containsKey("reply " + kind)) {
-      return new Answer.Text(fact("reply " + kind));
+      String reply = fact("reply " + kind);
+      return kind.equals("ExitCode")
+          ? new Answer.Numeric(Long.parseLong(reply))
+          : new Answer.Text(reply);
     }
     Map<String, String> answers = new TreeMap<>();
     facts.forEach(
@@ -193,7 +198,21 @@ public abstract class GoldenCaseState {
           List.of(),
           List.of());
     }
-    return new Answer.Tree(answers);
+    return switch (kind) {
+      case "Accounts" -> new ClusterAnswer.Accounts(answers);
+      case "Differences" -> {
+        String conflicts = answers.remove("conflict");
+        yield new ClusterAnswer.Differences(answers, conflicts == null ? "" : conflicts);
+      }
+      case "TlsServer" ->
+          answers.isEmpty()
+              ? new Answer.Failure("no answer", false)
+              : new HostAnswer.Certificate(
+                  answers.getOrDefault("certificate", ""),
+                  answers.getOrDefault("chain", ""),
+                  answers.getOrDefault("authorities", ""));
+      default -> new ClusterAnswer.Settings(answers);
+    };
   }
 
   String fact(String key) {

@@ -10,8 +10,10 @@ import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.FormerProcesses;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.MirrorQuery;
@@ -132,20 +134,20 @@ public final class TempMachine implements CommandRunner {
    * Simulates an ensemble that accepts the new member list and stores it as ZooKeeper does, and a
    * Kafka cluster that accepts every change.
    */
-  private Answer change(NodeQuery query) {
+  private Answer change(NodeQuery<?> query) {
     if (query instanceof FormerProcesses.Query) {
       return former.processes();
     }
-    if (query instanceof MirrorQuery mirrorQuery) {
+    if (query instanceof MirrorQuery<?> mirrorQuery) {
       return mirrors.answer(mirrorQuery);
     }
-    if (query instanceof ConnectQuery connectQuery) {
+    if (query instanceof ConnectQuery<?> connectQuery) {
       return connect.answer(connectQuery);
     }
     if (query instanceof TopicQuery || query instanceof QuotaQuery) {
       return topics.answer(query);
     }
-    if (query instanceof KubernetesQuery kubernetesQuery) {
+    if (query instanceof KubernetesQuery<?> kubernetesQuery) {
       return kubernetes.answer(kubernetesQuery);
     }
     if (query instanceof KafkaQuery.ClusterSettings && settingsTimeouts > 0) {
@@ -168,18 +170,18 @@ public final class TempMachine implements CommandRunner {
       if (query instanceof NodeQuery.TlsServer) {
         String shown = hasSlowThread && ++looks % 3 == 0 ? "old" : certificate;
         hasSlowThread &= looks < 10;
-        return new Answer.Tree(Map.of("certificate", shown, "authorities", "CN=lab"));
+        return new HostAnswer.Certificate(shown, "", "CN=lab");
       }
       if (query instanceof KafkaQuery.ReviewAccounts) {
         return new AccountReview(
             true, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
       }
       if (query instanceof KafkaQuery.Accounts) {
-        return new Answer.Tree(Map.copyOf(accounts));
+        return new ClusterAnswer.Accounts(Map.copyOf(accounts));
       }
       if (query instanceof KafkaQuery) {
         return query instanceof KafkaQuery.ClusterSettings
-            ? new Answer.Tree(Map.copyOf(clusterSettings))
+            ? new ClusterAnswer.Settings(Map.copyOf(clusterSettings))
             : new Answer.Text("done");
       }
       String list = String.join("\n", ((NodeQuery.ZkMembers) query).members());

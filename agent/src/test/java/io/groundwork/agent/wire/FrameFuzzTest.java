@@ -1,7 +1,7 @@
 package io.groundwork.agent.wire;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.ByteArrayInputStream;
@@ -34,7 +34,7 @@ class FrameFuzzTest {
     System.arraycopy(payload, 0, frame, FrameWriter.HEADER, payload.length);
     drain(Request.class, frame);
     drain(Reply.class, frame);
-    drain(NodeQuery.class, frame);
+    drain(Request.Query.class, frame);
     drain(Answer.class, frame);
   }
 
@@ -76,7 +76,7 @@ class FrameFuzzTest {
     Frame<Reply> received = FrameTest.read(Reply.class, FrameTest.bytes(Reply.class, number, sent));
     org.assertj.core.api.Assertions.assertThat(received)
         .isEqualTo(new Frame.Control<>(number, sent));
-    Answer tree = new Answer.Tree(Map.of(sound, sound));
+    Answer tree = new ClusterAnswer.Znodes(Map.of(sound, sound));
     Frame<Answer> back = FrameTest.read(Answer.class, FrameTest.bytes(Answer.class, 0, tree));
     org.assertj.core.api.Assertions.assertThat(back).isEqualTo(new Frame.Control<>(0, tree));
   }

@@ -7,6 +7,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.TopicContents;
@@ -101,7 +102,8 @@ class FrameTest {
             9);
     assertRoundTrip(Reply.class, new Reply.CollectedFacts(facts));
     assertRoundTrip(Reply.class, new Reply.Applied(3, Drift.of("mode", "0600", "0644"), 12, ""));
-    assertRoundTrip(Reply.class, new Reply.Answered(new Answer.Tree(Map.of("/a", "ü€😀"))));
+    assertRoundTrip(
+        Reply.class, new Reply.Answered(new ClusterAnswer.Znodes(Map.of("/a", "ü€😀"))));
     assertRoundTrip(Reply.class, new Reply.Hello(1, "abc", 4711, true, new StoredFormat(1)));
   }
 

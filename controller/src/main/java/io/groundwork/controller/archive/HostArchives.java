@@ -34,8 +34,8 @@ public final class HostArchives {
     /** Returns its proxy; null if it has none. */
     @Nullable HttpProxy proxy();
 
-    /** Returns the answer to a query, which must be of this type. Ends the run after a failure. */
-    <A extends Answer> A ask(DownloadQuery query, Class<A> type);
+    /** Returns the answer to a query. Ends the run after a failure. */
+    <A extends Answer> A ask(DownloadQuery<A> query);
   }
 
   /**
@@ -77,8 +77,7 @@ public final class HostArchives {
   }
 
   private static String digestFile(ArchiveUrl url, ReadingHost host) {
-    DownloadQuery query = new DownloadQuery.SmallFile(url, host.proxy(), DigestFile.LONGEST);
-    return host.ask(query, Answer.Text.class).text();
+    return host.ask(new DownloadQuery.SmallFile(url, host.proxy(), DigestFile.LONGEST)).text();
   }
 
   private ArchiveAnswer.Verified contents(
@@ -104,14 +103,9 @@ public final class HostArchives {
       ArchiveSpec spec, ExpectedDigest digest, ReadingHost host) {
     HostDownload download =
         new HostDownload(spec.url(), host.proxy(), digest.kind().algorithm(), digest.hex(), null);
-    ArchiveAnswer answer =
-        host.ask(new DownloadQuery.Read(download, spec.content()), ArchiveAnswer.class);
-    if (answer instanceof ArchiveAnswer.OtherDigest other) {
-      throw DigestVerifier.mismatch(spec.shown(), digest, other.seen());
-    }
-    if (answer instanceof ArchiveAnswer.Damaged damaged) {
-      throw DigestVerifier.damaged(spec, damaged.why());
-    }
-    return (ArchiveAnswer.Verified) answer;
+    return host.ask(new DownloadQuery.Read(download, spec.content()))
+        .verified(
+            seen -> DigestVerifier.mismatch(spec.shown(), digest, seen),
+            why -> DigestVerifier.damaged(spec, why));
   }
 }

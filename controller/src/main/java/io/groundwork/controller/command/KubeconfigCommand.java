@@ -2,8 +2,8 @@ package io.groundwork.controller.command;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Preflight;
@@ -69,15 +69,10 @@ public final class KubeconfigCommand extends HostCommand {
       throw new RunAbortedException("no control plane can be reached");
     }
     String host = KubernetesCluster.of(reached).orElse(cluster).controlPlane().name();
-    Answer answer = context.sessionPool().ask(host, new KubernetesQuery.AdminConfig(MILLIS));
-    if (!(answer instanceof Answer.Text config)) {
-      throw context.refuse(
-          host,
-          "no kubeconfig",
-          Verdict.closed(answer).why(),
-          "Create the cluster first: groundwork install -i " + all.file());
-    }
-    target.write(config.text());
+    QueryResult<Answer.Text> config =
+        context.sessionPool().ask(host, new KubernetesQuery.AdminConfig(MILLIS));
+    String next = "Create the cluster first: groundwork install -i " + all.file();
+    target.write(config.orThrow(why -> context.refuse(host, "no kubeconfig", why, next)).text());
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     String text = "wrote " + target.path() + "; use it with: kubectl --kubeconfig " + target.path();
     context.note(null, "kubeadm", text);

@@ -2,6 +2,7 @@ package io.groundwork.controller.command;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.controller.command.connector.RestartConnectorOperation;
@@ -121,16 +122,15 @@ public final class RestartCommand extends HostCommand {
    * restarts exactly once, whenever its host is reached.
    */
   private static ServiceRestarted renewed(RunContext context, String host, Service service) {
-    Answer answer =
+    QueryResult<Answer.Numeric> pid =
         context.sessionPool().ask(host, new NodeQuery.MainProcess(service.unit(), MILLIS));
-    if (answer instanceof Answer.Text pid && pid.text().strip().matches("[0-9]{1,9}")) {
-      return new ServiceRestarted(service.unit(), Integer.parseInt(pid.text().strip()));
+    if (pid.isAnswered()) {
+      return new ServiceRestarted(service.unit(), (int) pid.answer().value());
     }
-    String why = answer instanceof Answer.Failure failure ? failure.reason() : "";
     throw new SessionException(
         host,
         "cannot determine the service's main process",
-        why.isEmpty() ? "systemd returned no process id" : why,
+        pid.why(),
         "Check whether the host is overloaded, then run this command again.");
   }
 }

@@ -1,6 +1,8 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
+import java.util.function.Function;
 
 /** The result of a gate. */
 public sealed interface Verdict {
@@ -23,17 +25,19 @@ public sealed interface Verdict {
   record Never(String why) implements Verdict {}
 
   /**
-   * Passes with the text as proof; a failure closes the gate, for good if asking again cannot help.
+   * Evaluates the answer. Without one, the gate is closed, for good if asking again cannot help.
    */
-  static Verdict ofText(Answer answer) {
-    return answer instanceof Answer.Text text ? new Pass(text.text()) : closed(answer);
+  static <A> Verdict of(QueryResult<A> result, Function<A, Verdict> evaluation) {
+    return result.isAnswered() ? evaluation.apply(result.answer()) : closed(result);
   }
 
-  /** Returns the verdict for an answer that does not prove that the gate passes. */
-  static Verdict closed(Answer answer) {
-    if (answer instanceof Answer.Failure failure) {
-      return failure.permanent() ? new Never(failure.reason()) : new NotYet(failure.reason());
-    }
-    return new NotYet("unexpected answer: " + answer);
+  /** Passes with the text as proof. */
+  static Verdict ofText(QueryResult<Answer.Text> result) {
+    return of(result, proof -> new Pass(proof.text()));
+  }
+
+  /** Returns the verdict for a query that has no answer. */
+  static Verdict closed(QueryResult<?> result) {
+    return result.isFailed() ? new Never(result.why()) : new NotYet(result.why());
   }
 }

@@ -2,11 +2,11 @@ package io.groundwork.controller.diagnosis;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryTarget;
 import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,16 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Asks a host whether a cause from its log still holds. A question without a clear answer
  * contradicts nothing.
  *
- * @param host sends a query to the host
+ * @param host answers the queries
  * @param service the state of the unit and its port, as the diagnosis describes it
  * @param directories the service's data directories
  * @param user the service's user; null if it is unknown
  */
 public record PresentState(
-    Function<NodeQuery.ReadOnly, Answer> host,
-    String service,
-    List<String> directories,
-    @Nullable String user) {
+    QueryTarget host, String service, List<String> directories, @Nullable String user) {
 
   /** The state of a service whose host is not asked. */
   public static final PresentState UNKNOWN =
@@ -135,21 +132,19 @@ public record PresentState(
   }
 
   private List<Answer.Disk> disks(List<String> paths) {
-    return host.apply(new NodeQuery.DiskUsage(paths, MILLIS)) instanceof Answer.Disks answer
-        ? answer.disks()
-        : List.of();
+    return host.ask(new NodeQuery.DiskUsage(paths, MILLIS))
+        .mapOrElse(Answer.Disks::disks, List.of());
   }
 
   private boolean succeeds(String... command) {
-    return host.apply(new NodeQuery.ExitCode(List.of(command), MILLIS)) instanceof Answer.Text exit
-        && exit.text().equals("0");
+    return host.ask(new NodeQuery.ExitCode(List.of(command), MILLIS))
+        .matches(exit -> exit.value() == 0);
   }
 
   private boolean accepts(String address) {
     Matcher parts = ADDRESS.matcher(address);
     return parts.matches()
-        && host.apply(
-                new NodeQuery.Connect(parts.group(1), Integer.parseInt(parts.group(2)), MILLIS))
-            instanceof Answer.Text;
+        && host.ask(new NodeQuery.Connect(parts.group(1), Integer.parseInt(parts.group(2)), MILLIS))
+            .isAnswered();
   }
 }

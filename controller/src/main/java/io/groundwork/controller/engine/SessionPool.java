@@ -2,6 +2,7 @@ package io.groundwork.controller.engine;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeTrials;
@@ -111,28 +112,28 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
-    return send(host, query);
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
+    return deliver(host, query);
   }
 
   @Override
-  public Answer attempt(String host, NodeQuery.Trial query) {
-    return send(host, query);
+  public Answer sendTrial(String host, NodeQuery.Trial<?> query) {
+    return deliver(host, query);
   }
 
   @Override
-  public Answer change(String host, NodeQuery query) {
+  public Answer sendChange(String host, NodeQuery<?> query) {
     requireReview();
-    return send(host, query);
+    return deliver(host, query);
   }
 
-  private Answer send(String host, NodeQuery query) {
+  private Answer deliver(String host, NodeQuery<?> query) {
     Session session = sessions.get(host);
     if (session == null) {
       return new Answer.Failure(host + " cannot be queried: there is no connection", true);
     }
     try {
-      return session.ask(query);
+      return session.send(query);
     } catch (SessionException e) {
       // The end of a run, and a full disk, interrupt pending queries. That does not mean that the
       // host is lost, and others may be waiting for the same answer.
@@ -181,15 +182,15 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   @Override
-  public Answer askOverNewConnection(String host, NodeQuery.Confirm query) {
+  public QueryResult<Answer.Text> askOverNewConnection(String host, NodeQuery.Confirm query) {
     Host known = inventory.hosts().get(host);
     if (known == null) {
-      return new Answer.Failure(host + " is not in the inventory", true);
+      return new QueryResult.Failed<>(host + " is not in the inventory");
     }
     try (Session fresh = connector.open(known)) {
       return fresh.ask(query);
     } catch (SessionException e) {
-      return new Answer.Failure(e.what() + ": " + e.why(), false);
+      return new QueryResult.NotYet<>(e.what() + ": " + e.why());
     }
   }
 

@@ -4,6 +4,7 @@ import io.groundwork.agent.download.ArchiveUrl;
 import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -26,10 +27,9 @@ public record DownloadCheck(String host, ArchiveUrl source, @Nullable HttpProxy 
    * @param size in bytes, if it is known
    */
   public Optional<String> obstacle(NodeQueries nodeQueries, @Nullable Long size) {
-    Answer answer = nodeQueries.ask(host, new DownloadQuery.FirstByte(source, proxy, size));
-    return answer instanceof Answer.Failure failure
-        ? Optional.of(failure.reason())
-        : Optional.empty();
+    QueryResult<Answer.Text> answer =
+        nodeQueries.ask(host, new DownloadQuery.FirstByte(source, proxy, size));
+    return answer.isAnswered() ? Optional.empty() : Optional.of(answer.why());
   }
 
   /** Reports that the host can download it. */

@@ -186,7 +186,7 @@ public final class AgentSession implements Session {
   }
 
   @Override
-  public Answer ask(NodeQuery query) {
+  public Answer send(NodeQuery<?> query) {
     probeInstaller.requireReady(query);
     long limit = query.timeoutMillis() + ASK_GRACE_MILLIS;
     return agentRequests

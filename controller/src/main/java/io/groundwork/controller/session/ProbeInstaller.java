@@ -28,7 +28,7 @@ final class ProbeInstaller {
     return there ? 0 : size.getAsLong();
   }
 
-  void requireReady(NodeQuery query) {
+  void requireReady(NodeQuery<?> query) {
     if (query.needsProbe()) {
       requireThere();
     }

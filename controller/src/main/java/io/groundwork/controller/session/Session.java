@@ -9,6 +9,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import java.util.List;
@@ -61,7 +62,11 @@ public interface Session extends AutoCloseable {
   void apply(List<Resource> resources, ResourceListener resourceListener);
 
   /** Runs a query on the node. Starts the probe there if the query needs it. */
-  Answer ask(NodeQuery query);
+  Answer send(NodeQuery<?> query);
+
+  default <A extends Answer> QueryResult<A> ask(NodeQuery<A> query) {
+    return QueryResult.of(query, send(query));
+  }
 
   /** Starts the probe in the background, so that the first query does not have to wait for it. */
   void startProbe();

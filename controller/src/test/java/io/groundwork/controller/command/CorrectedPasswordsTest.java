@@ -2,7 +2,7 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
@@ -49,7 +49,10 @@ class CorrectedPasswordsTest {
     cluster.set("/components/kafka/properties", "{ssl.key.password: '${file:" + password + "}'}");
     File properties = cluster.file("/etc/kafka/server.properties", "kafka", "node2");
     RunScenario scenario = new RunScenario(cluster);
-    scenario.nodes.values().forEach(node -> node.answers = query -> new Answer.Tree(Map.of()));
+    scenario
+        .nodes
+        .values()
+        .forEach(node -> node.answers = query -> new ClusterAnswer.Accounts(Map.of()));
     scenario.nodes.get("node2").differs(properties, "content", "masked", "masked");
 
     scenario.run(new PlanCommand());

@@ -82,7 +82,7 @@ class DownloadByHostsTest {
               query ->
                   offline.contains(name)
                       ? new Answer.Failure("the connection failed", false)
-                      : host.answer((DownloadQuery) query);
+                      : host.answer((DownloadQuery<?>) query);
           if (installed.contains(name)) {
             node.differs(new Link("/opt/jdk/current", "17.0.12"), "target");
           } else {

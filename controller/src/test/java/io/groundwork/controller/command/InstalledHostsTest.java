@@ -57,7 +57,7 @@ class InstalledHostsTest {
 
   private void everyAddressRefusesConnections() {
     for (FakeSession node : hosts.run.nodes.values()) {
-      Function<NodeQuery, Answer> own = node.answers;
+      Function<NodeQuery<?>, Answer> own = node.answers;
       node.answers =
           query ->
               query instanceof NodeQuery.Connect to && !to.host().equals("c.test")

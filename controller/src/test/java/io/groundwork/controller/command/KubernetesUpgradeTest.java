@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
@@ -55,12 +56,12 @@ class KubernetesUpgradeTest {
     scenario.nodes.forEach((host, node) -> node.answers = query -> answer(host, query));
   }
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof NodeQuery.Connect) {
       return new Answer.Failure("10.77.0.12: No route to host", false);
     }
     if (query instanceof RebootQuery.Boot) {
-      return new Answer.Tree(Map.of(RebootQuery.Boot.ID, "boot"));
+      return new HostAnswer.Boot("boot", "running", null);
     }
     if (query instanceof KubernetesQuery.Objects list && list.kind().equals("nodes")) {
       String row =

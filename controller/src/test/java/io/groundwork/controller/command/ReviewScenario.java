@@ -89,7 +89,7 @@ final class ReviewScenario {
       machine.run(BROKER);
       machine.node.differs(NOTES, "content", "color=red\nsize=1", "color=blue\nsize=1");
       machine.node.differs(new File.Reverted(NOTES.path(), ""), "present");
-      Function<NodeQuery, Answer> own = machine.node.answers;
+      Function<NodeQuery<?>, Answer> own = machine.node.answers;
       machine.node.answers =
           query ->
               query instanceof NodeQuery.Connect

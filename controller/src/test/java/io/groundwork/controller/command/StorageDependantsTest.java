@@ -168,7 +168,7 @@ class StorageDependantsTest {
     return findings;
   }
 
-  private Answer answer(NodeQuery query) {
+  private Answer answer(NodeQuery<?> query) {
     return query instanceof KubernetesQuery.Objects objects
         ? new Answer.Text(objects.kind().equals("pods") ? pods : volumes)
         : new Answer.Failure("unexpected: " + query, true);

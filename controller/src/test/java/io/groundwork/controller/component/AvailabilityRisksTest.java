@@ -173,11 +173,11 @@ class AvailabilityRisksTest {
   }
 
   /** Lets queries of this type fail. */
-  private NodeQueries failing(Class<? extends NodeQuery> what) {
+  private NodeQueries failing(Class<? extends NodeQuery<?>> what) {
     return (host, query) ->
         what.isInstance(query)
             ? new Answer.Failure("no answer in time", false)
-            : nodeQueries.ask(host, query);
+            : nodeQueries.send(host, query);
   }
 
   private static PlanContextBuilder runningCluster() {

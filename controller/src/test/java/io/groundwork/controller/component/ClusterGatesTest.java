@@ -29,7 +29,7 @@ class ClusterGatesTest {
 
   private final FakeZnodes znodes = new FakeZnodes();
   private final Set<String> unreachable = new HashSet<>();
-  private final List<NodeQuery> queries = new ArrayList<>();
+  private final List<NodeQuery<?>> queries = new ArrayList<>();
   private final List<String> queriedHosts = new ArrayList<>();
   private Answer roundTrip = new Answer.Text("done");
 

@@ -24,7 +24,7 @@ class UnreachableMemberTest {
   private final Map<String, String> modes =
       new HashMap<>(Map.of("node1", "follower", "node2", "leader"));
   private final List<String> queriedHosts = new ArrayList<>();
-  private final List<NodeQuery> queries = new ArrayList<>();
+  private final List<NodeQuery<?>> queries = new ArrayList<>();
 
   private final FakeQueries nodeQueries =
       (host, query) -> {

@@ -22,7 +22,7 @@ class PresentStateTest {
   private long freeInodes = 5000;
   private boolean isRepaired = true;
 
-  private Answer answer(NodeQuery query) {
+  private Answer answer(NodeQuery<?> query) {
     if (query instanceof NodeQuery.DiskUsage) {
       return new Answer.Disks(
           List.of(
@@ -36,7 +36,7 @@ class PresentStateTest {
                   isRepaired)));
     }
     if (query instanceof NodeQuery.ExitCode) {
-      return new Answer.Text(isRepaired ? "0" : "1");
+      return new Answer.Numeric(isRepaired ? 0 : 1);
     }
     return isRepaired ? new Answer.Text("") : new Answer.Failure("connection refused", false);
   }

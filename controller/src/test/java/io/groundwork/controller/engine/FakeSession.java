@@ -9,6 +9,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
@@ -60,7 +61,7 @@ public final class FakeSession implements Session {
   public String diskContents = "";
   public Map<String, String> sysctlOverrides = Map.of();
 
-  public Function<NodeQuery, Answer> answers =
+  public Function<NodeQuery<?>, Answer> answers =
       query -> {
         throw new AssertionError("unexpected query: " + query);
       };
@@ -203,12 +204,12 @@ public final class FakeSession implements Session {
   }
 
   @Override
-  public Answer ask(NodeQuery query) {
+  public Answer send(NodeQuery<?> query) {
     if (!lost.isEmpty()) {
       throw lostException();
     }
     if (query instanceof NodeQuery.MainProcess) {
-      return new Answer.Text("7");
+      return new Answer.Numeric(7);
     }
     if (query instanceof FormerMembers.Query) {
       return new FormerMembers(facts.build().former());
@@ -217,7 +218,7 @@ public final class FakeSession implements Session {
       return new Answer.Disks(disks);
     }
     if (query instanceof NodeQuery.SysctlOverrides) {
-      return new Answer.Tree(sysctlOverrides);
+      return new HostAnswer.SysctlOverrides(sysctlOverrides);
     }
     return answers.apply(query);
   }

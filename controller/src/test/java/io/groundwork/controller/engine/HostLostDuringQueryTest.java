@@ -24,8 +24,8 @@ class HostLostDuringQueryTest {
     scenario.run(
         context -> {
           context.sessionPool().add(scenario.nodes.get("a").open());
-          assertThat(context.sessionPool().ask("a", QUERY)).isInstanceOf(Answer.Failure.class);
-          assertThat(context.sessionPool().ask("a", QUERY)).isInstanceOf(Answer.Failure.class);
+          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
+          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
         });
     assertThat(scenario.exit()).isEqualTo(4);
     assertThat(scenario.events(Event.Failed.class))
@@ -38,7 +38,7 @@ class HostLostDuringQueryTest {
     scenario.run(
         context -> {
           context.sessionPool().add(scenario.nodes.get("a").open());
-          assertThat(context.sessionPool().ask("a", QUERY)).isInstanceOf(Answer.Failure.class);
+          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
           context.sessionPool().markLossReported("a");
         });
     assertThat(scenario.events(Event.Failed.class)).isEmpty();
@@ -50,7 +50,7 @@ class HostLostDuringQueryTest {
         context -> {
           context.sessionPool().add(scenario.nodes.get("a").open());
           Thread.currentThread().interrupt();
-          assertThat(context.sessionPool().ask("a", QUERY)).isInstanceOf(Answer.Failure.class);
+          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
           assertThat(Thread.interrupted()).isTrue();
         });
     assertThat(scenario.events(Event.Failed.class)).isEmpty();

@@ -13,6 +13,7 @@ import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
@@ -76,7 +77,7 @@ final class PipedAgent implements Machine {
   }
 
   @Override
-  public NodeView view(List<Resource> resources, Function<NodeQuery, Answer> queryHandler) {
+  public NodeView view(List<Resource> resources, Function<NodeQuery<?>, Answer> queryHandler) {
     return resources.stream().anyMatch(KafkaAccounts.class::isInstance)
         ? new ManyRights()
         : new LiveView();
@@ -90,8 +91,8 @@ final class PipedAgent implements Machine {
     }
 
     @Override
-    public Answer ask(NodeQuery.ReadOnly query) {
-      return new Answer.Tree(
+    public Answer send(NodeQuery.ReadOnly<?> query) {
+      return new ClusterAnswer.Accounts(
           IntStream.range(0, RIGHTS)
               .mapToObj(
                   number -> "billing-service may read topic shop.orders.authorized.v" + number)
@@ -100,7 +101,7 @@ final class PipedAgent implements Machine {
   }
 
   @Override
-  public Node node(ArchiveFetcher fetcher, Function<NodeQuery, Answer> asker) {
+  public Node node(ArchiveFetcher fetcher, Function<NodeQuery<?>, Answer> asker) {
     this.fetcher = fetcher;
     return new LiveNode(fetcher, asker);
   }

@@ -1,6 +1,5 @@
 package io.groundwork.probe.cluster;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MigrationAnswer;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.Contents;
@@ -54,8 +53,8 @@ public final class ClusterContents {
   private final Map<String, String> found = new TreeMap<>();
 
   /** One of the public methods. */
-  public interface Part {
-    Answer read(ClusterContents contents) throws UnansweredException, InterruptedException;
+  public interface Part<A> {
+    A read(ClusterContents contents) throws UnansweredException, InterruptedException;
   }
 
   public ClusterContents(Admin admin, QueryDeadline deadline) {
@@ -64,11 +63,11 @@ public final class ClusterContents {
   }
 
   /** Reads all that belongs neither to a topic nor to a group. */
-  public Answer read() throws UnansweredException, InterruptedException {
+  public MigrationAnswer.Contents read() throws UnansweredException, InterruptedException {
     readBrokers();
     readQuotas();
     readAccounts();
-    return new Answer.Tree(found);
+    return new MigrationAnswer.Contents(found);
   }
 
   public MigrationAnswer.Names names() throws UnansweredException, InterruptedException {
@@ -91,7 +90,8 @@ public final class ClusterContents {
         List.copyOf(standalone));
   }
 
-  public Answer.Tree topics(List<String> names) throws UnansweredException, InterruptedException {
+  public MigrationAnswer.Contents topics(List<String> names)
+      throws UnansweredException, InterruptedException {
     AdminPages pages = new AdminPages(admin, deadline);
     pages.topics(
         names,
@@ -108,7 +108,7 @@ public final class ClusterContents {
             settings.entries().stream()
                 .filter(entry -> entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .forEach(entry -> addSetting(entry, "topic " + topic)));
-    return new Answer.Tree(found);
+    return new MigrationAnswer.Contents(found);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
@@ -45,7 +46,7 @@ public final class ClusterSettings {
   }
 
   /** Returns the levels of the features, and the dynamic defaults that are set, by name. */
-  public Answer read() throws UnansweredException, InterruptedException {
+  public ClusterAnswer.Settings read() throws UnansweredException, InterruptedException {
     Map<String, String> settings = new TreeMap<>();
     features().forEach((name, level) -> settings.put(name, level.toString()));
     for (Config config :
@@ -61,7 +62,7 @@ public final class ClusterSettings {
         }
       }
     }
-    return new Answer.Tree(settings);
+    return new ClusterAnswer.Settings(settings);
   }
 
   private Map<String, Short> features() throws UnansweredException, InterruptedException {
@@ -76,7 +77,7 @@ public final class ClusterSettings {
    * Sets the defaults first. Raising the features can make Kafka write min.insync.replicas for the
    * whole cluster, taken from the active controller's file, unless there is a default already.
    */
-  public Answer change(KafkaQuery.ChangeClusterSettings query)
+  public Answer.Text change(KafkaQuery.ChangeClusterSettings query)
       throws UnansweredException, InterruptedException {
     if (!query.defaults().isEmpty()) {
       List<AlterConfigOp> operations = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.WantedAccounts;
@@ -44,7 +45,8 @@ public final class KafkaAccountChanges {
     this.deadline = deadline;
   }
 
-  public Answer read(KafkaQuery.Accounts query) throws UnansweredException, InterruptedException {
+  public ClusterAnswer.Accounts read(KafkaQuery.Accounts query)
+      throws UnansweredException, InterruptedException {
     StoredAccounts stored = StoredAccounts.read(admin, deadline);
     Map<String, String> found = new TreeMap<>();
     List<String> known = new ArrayList<>();
@@ -58,7 +60,7 @@ public final class KafkaAccountChanges {
       logIn(query, known.subList(i, Math.min(i + LOGINS, known.size())), found);
     }
     stored.acls().forEach(acl -> found.put(AclBindings.describe(acl), GRANTED));
-    return new Answer.Tree(found);
+    return new ClusterAnswer.Accounts(found);
   }
 
   private void logIn(KafkaQuery.Accounts query, List<String> users, Map<String, String> found)
@@ -129,7 +131,7 @@ public final class KafkaAccountChanges {
    * that a client whose rights are only written differently is never refused. A password comes
    * last, when the rights of an earlier user are gone.
    */
-  public Answer change(KafkaQuery.ChangeAccounts query)
+  public Answer.Text change(KafkaQuery.ChangeAccounts query)
       throws UnansweredException, InterruptedException {
     StoredAccounts stored = StoredAccounts.read(admin, deadline);
     AccountComparison comparison = compare(query.wanted(), stored);
@@ -157,7 +159,7 @@ public final class KafkaAccountChanges {
   }
 
   /** Removes only the ACLs that new users without a password must not get from earlier ones. */
-  public Answer clearForNewUsers(WantedAccounts wanted)
+  public Answer.Text clearForNewUsers(WantedAccounts wanted)
       throws UnansweredException, InterruptedException {
     AccountComparison comparison = compare(wanted, StoredAccounts.read(admin, deadline));
     refuseInheritance(comparison.review().inherited());

@@ -2,6 +2,7 @@ package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
@@ -40,17 +41,14 @@ public final class KafkaMetadataReader {
   }
 
   /** Returns the brokers that are not fenced, with their addresses, and the active controller. */
-  public Answer readRegistry() throws UnansweredException, InterruptedException {
-    Map<String, String> registry = new TreeMap<>();
+  public ClusterAnswer.Registry readRegistry() throws UnansweredException, InterruptedException {
+    Map<Integer, String> registry = new TreeMap<>();
     for (Node each :
         AdminFutures.get(admin.describeCluster().nodes(), "listing brokers", deadline)) {
-      registry.put("broker/" + each.id(), HostPort.of(each.host(), each.port()));
+      registry.put(each.id(), HostPort.of(each.host(), each.port()));
     }
     int controller = controller();
-    if (controller >= 0) {
-      registry.put("controller", Integer.toString(controller));
-    }
-    return new Answer.Tree(registry);
+    return new ClusterAnswer.Registry(registry, controller < 0 ? null : controller);
   }
 
   /** Returns the id of the active controller; -1 if there is none. */
@@ -100,7 +98,7 @@ public final class KafkaMetadataReader {
    * Returns the partitions that are assigned to some brokers. Replicas that the controller may
    * still elect, because they have everything that was acknowledged, count as in sync.
    */
-  public Answer listAssignments(KafkaQuery.Assignments query)
+  public Answer.AssignedPartitions listAssignments(KafkaQuery.Assignments query)
       throws UnansweredException, InterruptedException {
     List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
     Map<List<Integer>, List<Integer>> shared = new HashMap<>();

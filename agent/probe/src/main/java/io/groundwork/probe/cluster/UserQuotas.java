@@ -21,7 +21,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 public final class UserQuotas {
   private UserQuotas() {}
 
-  public static Answer read(Admin admin, QueryDeadline deadline)
+  public static Answer.Quotas read(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     List<Quota> quotas = new ArrayList<>();
     var asked = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
@@ -39,7 +39,7 @@ public final class UserQuotas {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
-  public static Answer change(List<Quota> quotas, Admin admin, QueryDeadline deadline)
+  public static Answer.Text change(List<Quota> quotas, Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Map<ClientQuotaEntity, List<ClientQuotaAlteration.Op>> operations = new HashMap<>();
     for (Quota quota : quotas) {

@@ -26,7 +26,7 @@ public final class ConnectorChanges {
   }
 
   /** Uses POST for a connector that is not to run, because PUT would start a new one. */
-  public Answer put(String name, Map<String, String> settings, Target initial)
+  public Answer.Text put(String name, Map<String, String> settings, Target initial)
       throws UnansweredException, InterruptedException {
     if (initial != Target.RUNNING) {
       Response created =
@@ -41,7 +41,7 @@ public final class ConnectorChanges {
     return done(send("PUT", name, "/config", settings), name + " is stored");
   }
 
-  public Answer setState(String name, Target state)
+  public Answer.Text setState(String name, Target state)
       throws UnansweredException, InterruptedException {
     String action =
         switch (state) {
@@ -53,7 +53,7 @@ public final class ConnectorChanges {
   }
 
   /** Needs two requests: with onlyFailed, Connect leaves a running connector alone. */
-  public Answer restart(String name) throws UnansweredException, InterruptedException {
+  public Answer.Text restart(String name) throws UnansweredException, InterruptedException {
     Response own = send("POST", name, "/restart", null);
     // A start that fails is a result, whose cause only the connector's state has.
     if (!own.message().startsWith("Failed to start connector")) {
@@ -63,19 +63,19 @@ public final class ConnectorChanges {
         send("POST", name, "/restart?includeTasks=true&onlyFailed=true", null), name + " restarts");
   }
 
-  public Answer delete(String name) throws UnansweredException, InterruptedException {
+  public Answer.Text delete(String name) throws UnansweredException, InterruptedException {
     Response response = send("DELETE", name, "", null);
     return isUnknown(response, name)
         ? new Answer.Text(name + " does not exist")
         : done(response, name + " is deleted");
   }
 
-  public Answer deleteOffsets(String name) throws UnansweredException, InterruptedException {
+  public Answer.Text deleteOffsets(String name) throws UnansweredException, InterruptedException {
     return done(send("DELETE", name, "/offsets", null), name + " has no positions");
   }
 
   /** Only the leader says whether a connector that is to be deleted exists. */
-  public Answer reachLeader() throws UnansweredException, InterruptedException {
+  public Answer.Text reachLeader() throws UnansweredException, InterruptedException {
     Answer unused = delete("groundwork-probe-" + UUID.randomUUID());
     return new Answer.Text("the leader answers");
   }
@@ -85,7 +85,7 @@ public final class ConnectorChanges {
     return client.send(method, "/connectors/" + RestClient.element(name) + rest, body);
   }
 
-  private Answer done(Response response, String proof) throws UnansweredException {
+  private Answer.Text done(Response response, String proof) throws UnansweredException {
     JsonValue unused = client.require(response);
     return new Answer.Text(proof);
   }

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 public final class WorkerGroupReader {
   private WorkerGroupReader() {}
 
-  public static Answer read(Admin admin, String group, QueryDeadline deadline)
+  public static Answer.Members read(Admin admin, String group, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     String what = "describing the group " + group;
     KafkaFuture<ClassicGroupDescription> asked =

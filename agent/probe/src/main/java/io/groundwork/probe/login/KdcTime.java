@@ -46,7 +46,7 @@ public final class KdcTime {
       }
       DateTimeFormatter format = DateTimeFormatter.ofPattern("uuuuMMddHHmmssX");
       Instant there = OffsetDateTime.parse(time.group(1), format).toInstant();
-      return new Answer.Text(Long.toString(Duration.between(there, Instant.now()).toSeconds()));
+      return new Answer.Numeric(Duration.between(there, Instant.now()).toSeconds());
     } catch (UnknownHostException e) {
       return new Answer.Failure(kdc + ": the name cannot be resolved", false);
     } catch (IOException | DateTimeParseException e) {

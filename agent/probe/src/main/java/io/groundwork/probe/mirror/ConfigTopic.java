@@ -1,6 +1,5 @@
 package io.groundwork.probe.mirror;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
@@ -25,7 +24,8 @@ public final class ConfigTopic {
 
   private ConfigTopic() {}
 
-  public static Answer answer(MirrorQuery.ReadConfigTopic query, QueryDeadline deadline)
+  public static ConnectAnswer.Connectors answer(
+      MirrorQuery.ReadConfigTopic query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     try (ClusterClient cluster = new ClusterClient(query.cluster(), deadline)) {
       return read(cluster, query.topic());

@@ -87,7 +87,7 @@ record GroupOffsets(ClusterClient cluster) {
     return active;
   }
 
-  Answer set(List<GroupPosition> positions) throws UnansweredException, InterruptedException {
+  Answer.Text set(List<GroupPosition> positions) throws UnansweredException, InterruptedException {
     Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new TreeMap<>();
     for (GroupPosition each : positions) {
       byGroup
@@ -106,7 +106,8 @@ record GroupOffsets(ClusterClient cluster) {
     return new Answer.Text("set");
   }
 
-  Answer check(List<GroupPosition> positions) throws UnansweredException, InterruptedException {
+  Answer.Text check(List<GroupPosition> positions)
+      throws UnansweredException, InterruptedException {
     var committed =
         committed(positions.stream().map(GroupPosition::group).distinct().toList(), topic -> true);
     for (GroupPosition each : positions) {

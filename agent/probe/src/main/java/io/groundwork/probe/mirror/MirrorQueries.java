@@ -41,11 +41,11 @@ public record MirrorQueries(QueryDeadline deadline) {
   private static final int WORKER_MILLIS = 10_000;
 
   /** Works with one cluster. */
-  private interface Work {
-    Answer in(ClusterClient cluster) throws UnansweredException, InterruptedException;
+  private interface Work<A> {
+    A in(ClusterClient cluster) throws UnansweredException, InterruptedException;
   }
 
-  private Answer in(ClusterLogin login, Work work)
+  private <A> A in(ClusterLogin login, Work<A> work)
       throws UnansweredException, InterruptedException {
     try (ClusterClient cluster = new ClusterClient(login, deadline)) {
       return work.in(cluster);
@@ -58,7 +58,7 @@ public record MirrorQueries(QueryDeadline deadline) {
   /**
    * An open port gets much more time than a closed one, so that a busy source never counts as gone.
    */
-  public Answer source(MirrorQuery.ReadSource query)
+  public MirrorAnswer.Contact source(MirrorQuery.ReadSource query)
       throws UnansweredException, InterruptedException {
     String servers = query.source().servers();
     if (!hasOpenPort(servers)) {
@@ -121,7 +121,7 @@ public record MirrorQueries(QueryDeadline deadline) {
     }
   }
 
-  public Answer target(MirrorQuery.ReadTarget query)
+  public MirrorAnswer.Target target(MirrorQuery.ReadTarget query)
       throws UnansweredException, InterruptedException {
     MirrorSelection selection = query.selection();
     return in(
@@ -143,7 +143,7 @@ public record MirrorQueries(QueryDeadline deadline) {
         });
   }
 
-  public Answer ownMessages(MirrorQuery.FindOwnMessages query)
+  public MirrorAnswer.Topics ownMessages(MirrorQuery.FindOwnMessages query)
       throws UnansweredException, InterruptedException {
     MirrorProgress progress = new MirrorProgress().add(query.positions());
     return in(
@@ -151,13 +151,13 @@ public record MirrorQueries(QueryDeadline deadline) {
         target -> new OwnMessages(query.selection(), progress, target).find(query.copied()));
   }
 
-  public Answer store(MirrorQuery.StoreRecord query)
+  public Answer.Text store(MirrorQuery.StoreRecord query)
       throws UnansweredException, InterruptedException {
     return in(
         query.target(), target -> new MirrorRecords(target).store(query.name(), query.stored()));
   }
 
-  public Answer compare(MirrorQuery.Compare query)
+  public MirrorAnswer.Readiness compare(MirrorQuery.Compare query)
       throws UnansweredException, InterruptedException {
     MirrorSelection selection = query.route().selection();
     MirrorProgress progress = storedOrNone(query.site(), selection);
@@ -182,7 +182,7 @@ public record MirrorQueries(QueryDeadline deadline) {
     }
   }
 
-  public Answer backlog(MirrorQuery.ReadBacklog query)
+  public MirrorAnswer.Backlog backlog(MirrorQuery.ReadBacklog query)
       throws UnansweredException, InterruptedException {
     MirrorSelection selection = query.route().selection();
     MirrorProgress progress =
@@ -193,7 +193,7 @@ public record MirrorQueries(QueryDeadline deadline) {
             progress.backlog(source, source.bounds(source.topics(selection::hasTopic).values())));
   }
 
-  public Answer rights(MirrorQuery.ReadRights query)
+  public MirrorAnswer.Rights rights(MirrorQuery.ReadRights query)
       throws UnansweredException, InterruptedException {
     return in(
         query.source(),
@@ -226,7 +226,7 @@ public record MirrorQueries(QueryDeadline deadline) {
         || (pattern.resourceType() == ResourceType.GROUP && selection.groups().overlaps(names));
   }
 
-  public Answer clients(MirrorQuery.WatchClients query)
+  public MirrorAnswer.Clients clients(MirrorQuery.WatchClients query)
       throws UnansweredException, InterruptedException {
     MirrorRoute route = query.route();
     return in(
@@ -238,7 +238,7 @@ public record MirrorQueries(QueryDeadline deadline) {
                     new ClientWatch(route.selection(), source, target).watch(query.apartMillis())));
   }
 
-  public Answer translate(MirrorQuery.Translate query)
+  public MirrorAnswer.Positions translate(MirrorQuery.Translate query)
       throws UnansweredException, InterruptedException {
     MirrorRoute route = query.route();
     MirrorProgress progress =
@@ -254,7 +254,7 @@ public record MirrorQueries(QueryDeadline deadline) {
                         .byComparing(source, progress, query.isCopying(), query.from())));
   }
 
-  public Answer checkpoints(MirrorQuery.ReadCheckpoints query)
+  public MirrorAnswer.Positions checkpoints(MirrorQuery.ReadCheckpoints query)
       throws UnansweredException, InterruptedException {
     MirrorRoute route = query.route();
     return in(
@@ -264,13 +264,13 @@ public record MirrorQueries(QueryDeadline deadline) {
                 .byCheckpoints(query.groups(), query.from()));
   }
 
-  public Answer connectors(MirrorQuery.ReadConnectors query)
+  public MirrorAnswer.Connectors connectors(MirrorQuery.ReadConnectors query)
       throws UnansweredException, InterruptedException {
     return in(
         query.target(), at -> new StoredConnectors(at, query.selection()).read(query.topic()));
   }
 
-  public Answer copies(MirrorQuery.ReadCopies query)
+  public MirrorAnswer.Copies copies(MirrorQuery.ReadCopies query)
       throws UnansweredException, InterruptedException {
     MirrorSelection selection = query.selection();
     return in(
@@ -287,12 +287,12 @@ public record MirrorQueries(QueryDeadline deadline) {
         });
   }
 
-  public Answer setPositions(MirrorQuery.SetPositions query)
+  public Answer.Text setPositions(MirrorQuery.SetPositions query)
       throws UnansweredException, InterruptedException {
     return in(query.target(), target -> new GroupOffsets(target).set(query.positions()));
   }
 
-  public Answer checkPositions(MirrorQuery.CheckPositions query)
+  public Answer.Text checkPositions(MirrorQuery.CheckPositions query)
       throws UnansweredException, InterruptedException {
     return in(query.target(), target -> new GroupOffsets(target).check(query.positions()));
   }

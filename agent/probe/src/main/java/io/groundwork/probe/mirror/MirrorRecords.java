@@ -63,7 +63,7 @@ record MirrorRecords(ClusterClient cluster) {
     return records;
   }
 
-  Answer store(String name, @Nullable MirrorRecord stored)
+  Answer.Text store(String name, @Nullable MirrorRecord stored)
       throws UnansweredException, InterruptedException {
     if (cluster.topics(MirrorRecord.TOPIC::equals).isEmpty()) {
       int brokers =

@@ -74,7 +74,7 @@ public record WriteBlocks(Admin admin, QueryDeadline deadline) {
   /**
    * Creates the labels first, so that a killed run leaves no denial that looks like an operator's.
    */
-  public Answer set(String name, MirrorSelection selection)
+  public Answer.Text set(String name, MirrorSelection selection)
       throws UnansweredException, InterruptedException {
     List<AclBinding> operators = without(entries());
     Set<String> denied = patterns(selection);
@@ -132,7 +132,7 @@ public record WriteBlocks(Admin admin, QueryDeadline deadline) {
   }
 
   /** Keeps a denial that another block needs, too. */
-  public Answer lift(String name) throws UnansweredException, InterruptedException {
+  public Answer.Text lift(String name) throws UnansweredException, InterruptedException {
     Map<Boolean, List<AclBinding>> labels =
         labels(entries()).stream()
             .collect(

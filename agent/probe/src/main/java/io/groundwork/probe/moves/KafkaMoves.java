@@ -25,7 +25,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Starts partition reassignments, and elects preferred leaders. */
 public final class KafkaMoves {
 
-  public static Answer reassign(KafkaQuery.Reassign query, QueryDeadline deadline)
+  public static Answer.Text reassign(KafkaQuery.Reassign query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
     for (PartitionMove each : query.moves()) {
@@ -44,7 +44,7 @@ public final class KafkaMoves {
     }
   }
 
-  public static Answer elect(KafkaQuery.ElectLeaders query, QueryDeadline deadline)
+  public static Answer.Text elect(KafkaQuery.ElectLeaders query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Set<TopicPartition> partitions = new HashSet<>();
     query.moves().forEach(each -> partitions.add(partition(each)));

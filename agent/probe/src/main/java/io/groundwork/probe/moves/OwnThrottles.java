@@ -86,7 +86,7 @@ public final class OwnThrottles {
     return hidden;
   }
 
-  public Answer read() throws UnansweredException, InterruptedException {
+  public Answer.Throttled read() throws UnansweredException, InterruptedException {
     Map<Integer, List<ConfigEntry>> rates = rates();
     Map<String, TopicThrottle> topics = topics(rates, Set.of());
     List<String> hidden = hiddenOfOthers(rates, topics.values());
@@ -95,7 +95,7 @@ public final class OwnThrottles {
         List.copyOf(topics.keySet()));
   }
 
-  public Answer set(SetOwnThrottles query) throws UnansweredException, InterruptedException {
+  public Answer.Text set(SetOwnThrottles query) throws UnansweredException, InterruptedException {
     Map<String, List<PartitionMove>> moves =
         query.moves().stream().collect(Collectors.groupingBy(PartitionMove::topic));
     Map<Integer, List<ConfigEntry>> rates = rates();

@@ -34,7 +34,7 @@ public final class PreferredLeaders {
   }
 
   /** Elects the next portion, and fails until nothing is left to do. */
-  public Answer returnNext(KafkaQuery.ReturnLeaders query)
+  public Answer.Text returnNext(KafkaQuery.ReturnLeaders query)
       throws UnansweredException, InterruptedException {
     Map<Integer, Integer> leading = new TreeMap<>();
     Map<Integer, List<TopicPartition>> missing = new TreeMap<>();

@@ -32,7 +32,7 @@ public final class ReplicaDirectories {
     this.deadline = deadline;
   }
 
-  public Answer read(int broker) throws UnansweredException, InterruptedException {
+  public LogDirectories read(int broker) throws UnansweredException, InterruptedException {
     String what = "listing the log directories of broker " + broker;
     Map<String, LogDirDescription> described =
         AdminFutures.get(admin.describeLogDirs(List.of(broker)).allDescriptions(), what, deadline)
@@ -66,7 +66,8 @@ public final class ReplicaDirectories {
   }
 
   /** A broker without the replica answers with an error, but remembers the directory. */
-  public Answer place(List<ReplicaPlace> places) throws UnansweredException, InterruptedException {
+  public Answer.Text place(List<ReplicaPlace> places)
+      throws UnansweredException, InterruptedException {
     Map<TopicPartitionReplica, String> wanted = new HashMap<>();
     for (ReplicaPlace each : places) {
       wanted.put(

@@ -1,17 +1,14 @@
 package io.groundwork.probe.moves;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.KafkaQuery.Reassignments;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -23,26 +20,22 @@ public final class RunningReassignments {
 
   private RunningReassignments() {}
 
-  public static Answer read(Admin admin, QueryDeadline deadline)
+  public static ClusterAnswer.Reassignments read(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Set<TopicPartition> moving =
         AdminFutures.get(
                 admin.listPartitionReassignments().reassignments(), "listing moves", deadline)
             .keySet();
-    Map<String, String> answer = new TreeMap<>();
-    if (!moving.isEmpty()) {
-      answer.put(Reassignments.COUNT, Integer.toString(moving.size()));
-      answer.put(
-          Reassignments.EXAMPLES,
-          moving.stream()
-              .map(TopicPartition::toString)
-              .sorted()
-              .limit(SHOWN)
-              .collect(Collectors.joining(", ")));
-      throttle(admin, deadline)
-          .ifPresent(rate -> answer.put(Reassignments.THROTTLE, Long.toString(rate)));
-    }
-    return new Answer.Tree(answer);
+    return new ClusterAnswer.Reassignments(
+        moving.size(),
+        moving.stream()
+            .map(TopicPartition::toString)
+            .sorted()
+            .limit(SHOWN)
+            .collect(Collectors.joining(", ")),
+        moving.isEmpty()
+            ? null
+            : throttle(admin, deadline).stream().boxed().findFirst().orElse(null));
   }
 
   private static OptionalLong throttle(Admin admin, QueryDeadline deadline)

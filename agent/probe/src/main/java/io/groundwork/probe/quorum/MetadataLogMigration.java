@@ -1,13 +1,12 @@
 package io.groundwork.probe.quorum;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.MigrationQuery.Log;
+import io.groundwork.agent.query.MigrationAnswer;
 import io.groundwork.agent.query.MigrationQuery.State;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.File;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Reads the state of a migration from the files of a controller's metadata log. Kafka's protocol
@@ -26,32 +25,34 @@ public final class MetadataLogMigration {
   private MetadataLogMigration() {}
 
   /** The last value counts: in the newest segment that has one, else in the newest snapshot. */
-  public static Answer read(String directory) throws UnansweredException {
+  public static MigrationAnswer.LogState read(String directory) throws UnansweredException {
     File log = new File(directory, "__cluster_metadata-0");
     List<File> files = MetadataLogVoters.newestFirst(log, ".log");
     files.addAll(MetadataLogVoters.newestFirst(log, ".checkpoint"));
-    Map<String, String> found = new TreeMap<>();
-    for (File file : files) {
-      if (!found.containsKey(Log.STATE)) {
-        read(file).forEach(found::putIfAbsent);
-      }
+    State state = null;
+    long lastChange = -1;
+    for (int i = 0; i < files.size() && state == null; i++) {
+      MigrationAnswer.LogState found = read(files.get(i));
+      state = found.state();
+      lastChange = lastChange < 0 ? found.lastChange() : lastChange;
     }
-    return new Answer.Tree(found);
+    return new MigrationAnswer.LogState(state, lastChange);
   }
 
-  private static Map<String, String> read(File file) throws UnansweredException {
-    Map<String, String> last = new TreeMap<>();
+  private static MigrationAnswer.LogState read(File file) throws UnansweredException {
+    AtomicReference<State> state = new AtomicReference<>();
+    AtomicLong lastChange = new AtomicLong(-1);
     boolean hasOffsets = file.getName().endsWith(".log");
     MetadataRecords.read(
         file,
         (offset, type, fields) -> {
           if (type != NO_OP && hasOffsets) {
-            last.put(Log.LAST_CHANGE, Long.toString(offset));
+            lastChange.set(offset);
           }
           if (type == MIGRATION_STATE) {
-            last.put(Log.STATE, STATES.get(fields.get()).name());
+            state.set(STATES.get(fields.get()));
           }
         });
-    return last;
+    return new MigrationAnswer.LogState(state.get(), lastChange.get());
   }
 }

@@ -1,6 +1,6 @@
 package io.groundwork.probe.quorum;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataLogVoters {
   private MetadataLogVoters() {}
 
-  public static Answer read(String directory) throws UnansweredException {
+  public static ClusterAnswer.Voters read(String directory) throws UnansweredException {
     File log = new File(directory, "__cluster_metadata-0");
     List<File> files = newestFirst(log, ".log");
     files.addAll(newestFirst(log, ".checkpoint"));
     for (File file : files) {
       VotersRecord voters = lastVoters(file);
       if (voters != null) {
-        return new Answer.Tree(addresses(voters));
+        return new ClusterAnswer.Voters(addresses(voters));
       }
     }
     throw new UnansweredException(log + " names no voters", true);

@@ -74,7 +74,8 @@ public final class QuorumChanges {
   }
 
   /** Makes a running controller a voter once it has caught up. */
-  public Answer add(KafkaQuery.AddVoter query) throws UnansweredException, InterruptedException {
+  public Answer.Text add(KafkaQuery.AddVoter query)
+      throws UnansweredException, InterruptedException {
     return repeat(
         info -> {
           Answer.Quorum quorum = quorum(info);
@@ -124,7 +125,7 @@ public final class QuorumChanges {
   }
 
   /** Removes a controller from the voters. */
-  public Answer remove(KafkaQuery.RemoveVoter query)
+  public Answer.Text remove(KafkaQuery.RemoveVoter query)
       throws UnansweredException, InterruptedException {
     return repeat(
         info -> {
@@ -147,7 +148,7 @@ public final class QuorumChanges {
    * Repeats a change until the voters are as wanted. Kafka accepts one change at a time and none
    * during an election, so a refusal is no reason to give up.
    */
-  private Answer repeat(Attempt attempt) throws UnansweredException, InterruptedException {
+  private Answer.Text repeat(Attempt attempt) throws UnansweredException, InterruptedException {
     while (true) {
       try {
         QuorumInfo info = client.describeQuorum(deadline);

@@ -36,7 +36,7 @@ public final class KafkaLayouts {
     this.deadline = deadline;
   }
 
-  public static Answer read(KafkaQuery.Layout query, QueryDeadline deadline)
+  public static Answer.Layout read(KafkaQuery.Layout query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     String all = String.join(",", query.brokers().values());
     try (Admin admin = Admin.create(KafkaClientProperties.admin(all, deadline))) {

@@ -49,7 +49,7 @@ public final class KafkaRoundTripper {
     ids.sort(Comparator.naturalOrder());
   }
 
-  public static Answer run(KafkaQuery.RoundTrip query, QueryDeadline deadline)
+  public static Answer.Text run(KafkaQuery.RoundTrip query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     if (query.replication() > query.brokers().size()) {
       String why = query.replication() + " replicas need at least as many brokers";
@@ -62,7 +62,7 @@ public final class KafkaRoundTripper {
     }
   }
 
-  private Answer run() throws UnansweredException, InterruptedException {
+  private Answer.Text run() throws UnansweredException, InterruptedException {
     QueryDeadline work = totalDeadline.withCleanupTime();
     String all = String.join(",", brokers.values());
     try (Admin admin = Admin.create(KafkaClientProperties.admin(all, totalDeadline))) {

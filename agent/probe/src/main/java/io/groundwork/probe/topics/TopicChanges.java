@@ -88,7 +88,8 @@ public final class TopicChanges {
         : new TopicChange(change.name(), false, null, null, change.settings());
   }
 
-  public Answer apply(List<TopicChange> changes) throws UnansweredException, InterruptedException {
+  public Answer.Text apply(List<TopicChange> changes)
+      throws UnansweredException, InterruptedException {
     for (List<TopicChange> batch : batches(changes)) {
       List<TopicChange> left = batch;
       while (!left.isEmpty()) {

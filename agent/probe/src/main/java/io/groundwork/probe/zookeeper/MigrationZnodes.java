@@ -1,7 +1,7 @@
 package io.groundwork.probe.zookeeper;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.MigrationQuery.Znodes;
+import io.groundwork.agent.query.MigrationAnswer;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -49,8 +48,8 @@ public final class MigrationZnodes {
   private final String chroot;
 
   /** Work with the znodes of a cluster. */
-  public interface Work {
-    Answer run(MigrationZnodes znodes) throws KeeperException, IOException, InterruptedException;
+  public interface Work<A> {
+    A run(MigrationZnodes znodes) throws KeeperException, IOException, InterruptedException;
   }
 
   private record Znode(String path, String text, Stat stat) {
@@ -71,7 +70,7 @@ public final class MigrationZnodes {
 
   /** Does the work in a session of its own. */
   @SuppressWarnings("try") // An interrupted close is passed on.
-  public static Answer in(String connect, String chroot, QueryDeadline deadline, Work work)
+  public static <A> A in(String connect, String chroot, QueryDeadline deadline, Work<A> work)
       throws UnansweredException, InterruptedException {
     try (ZkClient client = new ZkClient(connect)) {
       ZooKeeper zooKeeper = client.awaitConnected(deadline);
@@ -83,16 +82,12 @@ public final class MigrationZnodes {
     }
   }
 
-  public Answer read() throws KeeperException, IOException, InterruptedException {
-    Map<String, String> found = new TreeMap<>();
+  public MigrationAnswer.ZooKeeperProgress read()
+      throws KeeperException, IOException, InterruptedException {
     Znode migration = znode("/migration");
-    if (migration != null) {
-      found.put(
-          Znodes.OFFSET,
-          Long.toString(KafkaZnodes.field(migration.data(), "kraft_metadata_offset")));
-    }
-    found.put(Znodes.BROKERS, String.join(",", children(chroot + "/brokers/ids")));
-    return new Answer.Tree(found);
+    return new MigrationAnswer.ZooKeeperProgress(
+        migration == null ? null : KafkaZnodes.field(migration.data(), "kraft_metadata_offset"),
+        String.join(",", children(chroot + "/brokers/ids")));
   }
 
   /** Looks for the chroot of the cluster, level by level, and names what is outside of it. */
@@ -147,7 +142,7 @@ public final class MigrationZnodes {
   }
 
   /** Changes nothing behind the back of a broker that is the controller: it caches the versions. */
-  public Answer raiseEpochs(Map<String, Map<Integer, Integer>> epochs)
+  public Answer.Text raiseEpochs(Map<String, Map<Integer, Integer>> epochs)
       throws KeeperException, InterruptedException {
     Znode controller = znode("/controller");
     return new Answer.Text(
@@ -160,7 +155,7 @@ public final class MigrationZnodes {
    * Removes the controllers' znodes, and raises the brokers' epoch to theirs, in one transaction.
    * With a lower epoch, the next controller could not change any partition that they have written.
    */
-  public Answer returnController() throws KeeperException, IOException, InterruptedException {
+  public Answer.Text returnController() throws KeeperException, IOException, InterruptedException {
     List<Op> operations = new ArrayList<>();
     long theirs = -1;
     Znode migration = znode("/migration");

@@ -73,7 +73,7 @@ public final class PartitionReader {
   }
 
   /** Returns the partitions that are assigned to some brokers. */
-  public static Answer listAssignments(
+  public static Answer.AssignedPartitions listAssignments(
       ZkSessions sessions, KafkaQuery.Assignments query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     return read(sessions, query.source(), false, deadline).listAssignments(query.on());
@@ -183,7 +183,7 @@ public final class PartitionReader {
     return names == null ? List.of() : names;
   }
 
-  private Answer listAssignments(BrokerSet on) {
+  private Answer.AssignedPartitions listAssignments(BrokerSet on) {
     List<PartitionReplicas> placed = new ArrayList<>();
     for (Topic topic : seen.values()) {
       topic.partitions.values().stream()

@@ -37,12 +37,12 @@ public final class ZkReconfigurer {
     this.deadline = deadline;
   }
 
-  public static Answer run(NodeQuery.ZkMembers query, QueryDeadline deadline)
+  public static Answer.Text run(NodeQuery.ZkMembers query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     return new ZkReconfigurer(query, deadline).run();
   }
 
-  private Answer run() throws UnansweredException, InterruptedException {
+  private Answer.Text run() throws UnansweredException, InterruptedException {
     String last = "";
     while (!deadline.isExpired()) {
       // A separate session that is closed immediately, so that no other query has the rights of the

@@ -36,7 +36,8 @@ public final class ZkRoundTripper {
   }
 
   /** Runs the test. The sessions are kept for the next query, unless this one fails. */
-  public static Answer run(ZkSessions sessions, NodeQuery.ZkRoundTrip query, QueryDeadline deadline)
+  public static Answer.Text run(
+      ZkSessions sessions, NodeQuery.ZkRoundTrip query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     try {
       return new ZkRoundTripper(query.members(), deadline).run(sessions);
@@ -46,7 +47,7 @@ public final class ZkRoundTripper {
     }
   }
 
-  private Answer run(ZkSessions sessions) throws UnansweredException, InterruptedException {
+  private Answer.Text run(ZkSessions sessions) throws UnansweredException, InterruptedException {
     sessions.start(members);
     for (String each : members) {
       clients.add(sessions.get(each, deadline));

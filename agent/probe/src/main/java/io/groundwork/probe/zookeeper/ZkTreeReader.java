@@ -1,6 +1,6 @@
 package io.groundwork.probe.zookeeper;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -38,12 +38,14 @@ public final class ZkTreeReader
     this.zooKeeper = zooKeeper;
   }
 
-  public static Answer read(ZkSessions sessions, NodeQuery.ZkTree query, QueryDeadline deadline)
+  public static ClusterAnswer.Znodes read(
+      ZkSessions sessions, NodeQuery.ZkTree query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     ZkTreeReader reader = new ZkTreeReader(sessions.get(query.connect(), deadline));
     try {
       reader.start(query.roots(), query.depth());
-      return new Answer.Tree(reader.done.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS));
+      return new ClusterAnswer.Znodes(
+          reader.done.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       String why = query.connect() + " took longer than " + deadline.totalMillis() + " ms";
       throw new UnansweredException(why, false);

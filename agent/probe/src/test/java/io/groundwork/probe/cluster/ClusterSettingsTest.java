@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.FakeAdmin;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -62,7 +63,7 @@ class ClusterSettingsTest {
     cluster.set(
         ConfigResource.Type.BROKER, "", ConfigSource.STATIC_BROKER_CONFIG, "num.partitions", "3");
     assertThat(new ClusterSettings(cluster.admin(), new QueryDeadline(MILLIS)).read())
-        .isEqualTo(new Answer.Tree(Map.of("metadata.version", "29", MINIMUM, "2")));
+        .isEqualTo(new ClusterAnswer.Settings(Map.of("metadata.version", "29", MINIMUM, "2")));
   }
 
   @Test

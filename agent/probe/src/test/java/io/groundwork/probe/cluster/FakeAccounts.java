@@ -117,7 +117,7 @@ final class FakeAccounts {
     return Set.copyOf(acls.values());
   }
 
-  private Answer ask(NodeQuery.ReadOnly query) {
+  private Answer ask(NodeQuery.ReadOnly<?> query) {
     if (query instanceof KafkaQuery.ReviewAccounts review) {
       try {
         return changes().review(review.wanted());

@@ -7,6 +7,7 @@ import io.groundwork.agent.query.Answer.PartitionCount;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.probe.FakeAdmin;
@@ -35,19 +36,15 @@ class KafkaMetadataReaderTest {
   void theRegistryHasBrokersAndTheActiveController() throws Exception {
     assertThat(reader().readRegistry())
         .isEqualTo(
-            new Answer.Tree(
-                Map.of(
-                    "broker/0", "10.0.0.0:9092",
-                    "broker/1", "10.0.0.1:9092",
-                    "broker/2", "10.0.0.2:9092",
-                    "controller", "3000")));
+            new ClusterAnswer.Registry(
+                Map.of(0, "10.0.0.0:9092", 1, "10.0.0.1:9092", 2, "10.0.0.2:9092"), 3000));
     assertThat(HostPort.of("fd00::1", 9092)).isEqualTo("[fd00::1]:9092");
   }
 
   @Test
   void withoutAnActiveControllerTheBrokersStillAnswer() throws Exception {
     cluster.refusals.add(new TimeoutException("no controller"));
-    assertThat(((Answer.Tree) reader().readRegistry()).data()).doesNotContainKey("controller");
+    assertThat(reader().readRegistry().controller()).isNull();
   }
 
   @Test

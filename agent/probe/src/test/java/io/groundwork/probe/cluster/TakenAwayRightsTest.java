@@ -5,7 +5,7 @@ import static io.groundwork.probe.cluster.Listing.removing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import java.util.List;
@@ -130,7 +130,7 @@ class TakenAwayRightsTest {
 
     cluster.install(removing(ADMIN));
     assertThat(cluster.changes().read(new KafkaQuery.Accounts("", "", Map.of(), 1000)))
-        .isEqualTo(new Answer.Tree(Map.of("user ops", "not listed", ADMIN, "granted")));
+        .isEqualTo(new ClusterAnswer.Accounts(Map.of("user ops", "not listed", ADMIN, "granted")));
     cluster.install(keeping(READER));
 
     assertThat(cluster.all()).containsAll(block);

@@ -40,7 +40,7 @@ class ConnectQueriesTest {
     worker.close();
   }
 
-  private static Answer ask(ConnectQuery query) {
+  private static Answer ask(ConnectQuery<?> query) {
     return new QueryDispatcher().answer(query);
   }
 
@@ -50,7 +50,7 @@ class ConnectQueriesTest {
 
   @Test
   void aWorkerIsHealthyOnlyAfterItsStart() {
-    ConnectQuery health = new ConnectQuery.Health(port, MILLIS);
+    ConnectQuery<?> health = new ConnectQuery.Health(port, MILLIS);
     assertThat(ask(health))
         .isEqualTo(failure("/health is missing: the worker is starting, or older than 3.9", false));
 
@@ -144,7 +144,7 @@ class ConnectQueriesTest {
   @Test
   void anExceptionOfTheValidationIsItsVerdictButATimeoutIsNone() {
     worker.refuses(VALIDATE, 500, "Invalid value x").refuses(VALIDATE, 500, "Request timed out");
-    ConnectQuery query = new ConnectQuery.Validate(port, SHOP, MILLIS);
+    ConnectQuery<?> query = new ConnectQuery.Validate(port, SHOP, MILLIS);
 
     assertThat(ask(query))
         .isEqualTo(
@@ -199,7 +199,7 @@ class ConnectQueriesTest {
         .on("POST /connectors", 201, "{}")
         .refuses("POST /connectors", 409, "Connector shop already exists")
         .on("PUT /connectors/shop/config", 200, "{}");
-    ConnectQuery put = new ConnectQuery.Put(port, "shop", SHOP, Target.STOPPED, MILLIS);
+    ConnectQuery<?> put = new ConnectQuery.Put(port, "shop", SHOP, Target.STOPPED, MILLIS);
 
     assertThat(ask(put)).isInstanceOf(Answer.Text.class);
     assertThat(worker.requests)
@@ -236,7 +236,7 @@ class ConnectQueriesTest {
 
   @Test
   void thePageOfAStartingWorkerDoesNotProveThatAConnectorIsGone() {
-    ConnectQuery delete = new ConnectQuery.Delete(port, "shop", MILLIS);
+    ConnectQuery<?> delete = new ConnectQuery.Delete(port, "shop", MILLIS);
     assertThat(ask(delete)).isEqualTo(failure("HTTP status 404", false));
     assertThat(ask(new ConnectQuery.ReachLeader(port, MILLIS))).isInstanceOf(Answer.Failure.class);
 

@@ -48,7 +48,7 @@ class KdcTimeTest {
   void theServersTimeCountsAndNotTheClientsThatPrecedesIt() throws Exception {
     Instant now = Instant.now();
     Answer answer = ask("~\201\220" + time(2, now) + time(4, now.minusSeconds(600)));
-    assertThat(Long.parseLong(((Answer.Text) answer).text())).isBetween(600L, 660L);
+    assertThat(((Answer.Numeric) answer).value()).isBetween(600L, 660L);
   }
 
   @Test

@@ -2,15 +2,14 @@ package io.groundwork.probe.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.MigrationQuery.Log;
+import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -37,21 +36,21 @@ class MetadataLogMigrationTest {
     }
   }
 
-  private Map<String, String> read() throws UnansweredException {
-    return ((Answer.Tree) MetadataLogMigration.read(directory.toString())).data();
+  private MigrationAnswer.LogState read() throws UnansweredException {
+    return MetadataLogMigration.read(directory.toString());
   }
 
   @Test
   void theLastStateAndTheLastChangeCount() throws Exception {
-    assertThat(read()).isEmpty();
+    assertThat(read()).isEqualTo(new MigrationAnswer.LogState(null, -1));
 
     append("00000000000000000007-0000000001.checkpoint", 0, state(2));
     append("00000000000000000007.log", 7, NO_OP);
-    assertThat(read()).isEqualTo(Map.of(Log.STATE, "WAITING"));
+    assertThat(read()).isEqualTo(new MigrationAnswer.LogState(MigrationQuery.State.WAITING, -1));
 
     append("00000000000000000007.log", 8, state(1));
     append("00000000000000000040.log", 40, PARTITION_CHANGE);
     append("00000000000000000040.log", 41, NO_OP);
-    assertThat(read()).isEqualTo(Map.of(Log.STATE, "COPIED", Log.LAST_CHANGE, "40"));
+    assertThat(read()).isEqualTo(new MigrationAnswer.LogState(MigrationQuery.State.COPIED, 40));
   }
 }

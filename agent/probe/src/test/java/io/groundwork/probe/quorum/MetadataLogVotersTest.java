@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,12 +27,14 @@ class MetadataLogVotersTest {
   void theNewestRecordCountsAndASnapshotOnlyWithoutOne() throws Exception {
     append("00000000000000000007-0000000001.checkpoint", "10.0.0.1");
     Files.createFile(file("00000000000000000090.log"));
-    assertThat(read()).isEqualTo(new Answer.Tree(Map.of("3000/CONTROLLER", "10.0.0.1:9093")));
+    assertThat(read())
+        .isEqualTo(new ClusterAnswer.Voters(Map.of("3000/CONTROLLER", "10.0.0.1:9093")));
 
     append("00000000000000000007.log", "10.0.0.2");
     append("00000000000000000040.log", "10.0.0.3");
     append("00000000000000000040.log", "fd00::4");
-    assertThat(read()).isEqualTo(new Answer.Tree(Map.of("3000/CONTROLLER", "[fd00::4]:9093")));
+    assertThat(read())
+        .isEqualTo(new ClusterAnswer.Voters(Map.of("3000/CONTROLLER", "[fd00::4]:9093")));
   }
 
   @Test

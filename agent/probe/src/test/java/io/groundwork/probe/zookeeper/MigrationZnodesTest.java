@@ -3,7 +3,7 @@ package io.groundwork.probe.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.MigrationQuery.Znodes;
+import io.groundwork.agent.query.MigrationAnswer;
 import io.groundwork.probe.client.QueryDeadline;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class MigrationZnodesTest {
     server.close();
   }
 
-  private Answer run(MigrationZnodes.Work work) throws Exception {
+  private Answer run(MigrationZnodes.Work<Answer> work) throws Exception {
     return MigrationZnodes.in(server.connect(), "/kafka", new QueryDeadline(30_000), work);
   }
 
@@ -71,7 +71,7 @@ class MigrationZnodesTest {
     server.create("/kafka/controller", "{\"brokerid\":3000,\"kraftControllerEpoch\":14}");
     server.flush();
     assertThat(run(MigrationZnodes::read))
-        .isEqualTo(new Answer.Tree(Map.of(Znodes.OFFSET, "4711", Znodes.BROKERS, "4")));
+        .isEqualTo(new MigrationAnswer.ZooKeeperProgress(4711L, "4"));
 
     assertThat(run(MigrationZnodes::returnController)).isInstanceOf(Answer.Text.class);
 

@@ -1,11 +1,13 @@
 package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,24 +22,24 @@ final class ClassSearch {
   private ClassSearch() {}
 
   static Answer answer(NodeQuery.Classes query) {
-    Map<String, String> found = new TreeMap<>();
+    Map<String, List<String>> found = new TreeMap<>();
     try {
       for (String entry : query.classPath()) {
         boolean isAll = entry.endsWith(ALL_JARS);
         Path path = Path.of(isAll ? entry.substring(0, entry.length() - ALL_JARS.length()) : entry);
         if (isAll && !Files.isDirectory(path)) {
-          return new Answer.Text("not checked: " + path + " is not installed");
+          return new HostAnswer.Classes(Map.of(), "not checked: " + path + " is not installed");
         }
         for (Path place : isAll ? jars(path) : List.of(path)) {
           for (String name : contained(place, query.classes())) {
-            found.merge(name, place.toString(), (one, other) -> one + "\n" + other);
+            found.computeIfAbsent(name, key -> new ArrayList<>()).add(place.toString());
           }
         }
       }
     } catch (IOException | UncheckedIOException e) {
       return new Answer.Failure("the class path cannot be read: " + e.getMessage(), false);
     }
-    return new Answer.Tree(found);
+    return new HostAnswer.Classes(found, null);
   }
 
   private static List<Path> jars(Path directory) throws IOException {

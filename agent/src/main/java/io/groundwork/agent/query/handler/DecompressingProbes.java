@@ -36,7 +36,7 @@ final class DecompressingProbes implements AutoCloseable {
   /**
    * @param libraries the directory with Kafka's jars
    */
-  Answer ask(NodeQuery query, String libraries) {
+  Answer ask(NodeQuery<?> query, String libraries) {
     try {
       return probe(libraries).ask(query);
     } catch (IOException e) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.RebootQuery.CommandState;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.RebootQuery.StartCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 
 /**
  * Runs a user's command in a session of its own, so that it continues when the agent ends. Its
@@ -47,14 +47,14 @@ final class DetachedCommand {
 
   Answer start(StartCommand query) throws IOException {
     boolean isSame = read("attempt").equals(query.attempt());
-    String state = state();
-    if (state.equals(CommandState.RUNNING)) {
+    HostAnswer.Command state = describe();
+    if (state.isRunning()) {
       return isSame
           ? new Answer.Text("the command of the interrupted run is still running")
           : new Answer.Failure(
               "the command of an earlier run is still running, as process " + read("pid"), false);
     }
-    if (isSame && state.equals("0")) {
+    if (isSame && Objects.equals(state.exitCode(), 0)) {
       return new Answer.Text("the command has succeeded in the interrupted run");
     }
     Files.createDirectories(
@@ -73,27 +73,17 @@ final class DetachedCommand {
     return started.ok() ? new Answer.Text("") : new Answer.Failure(started.output().strip(), true);
   }
 
-  Answer describe() throws IOException {
-    String state = state();
-    return new Answer.Tree(Map.of(CommandState.STATE, state, CommandState.OUTPUT, lastLines()));
-  }
-
-  boolean isRunning() throws IOException {
-    return state().equals(CommandState.RUNNING);
-  }
-
   /** Looks for the process first, because it writes the exit code before it ends. */
-  private String state() throws IOException {
+  HostAnswer.Command describe() throws IOException {
     String pid = read("pid");
     boolean isAlive =
         read("boot").equals(boot)
             && pid.matches("[0-9]{1,9}")
             && ProcessHandle.of(Long.parseLong(pid)).isPresent();
     String exit = read("exit");
-    if (!exit.isEmpty()) {
-      return exit;
-    }
-    return isAlive ? CommandState.RUNNING : CommandState.KILLED;
+    return exit.matches("[0-9]{1,3}")
+        ? new HostAnswer.Command(false, Integer.valueOf(exit), lastLines())
+        : new HostAnswer.Command(isAlive, null, lastLines());
   }
 
   private String lastLines() throws IOException {

@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class DirectoryCopies {
       return new Answer.Failure(
           query.from() + " cannot be compared: " + ResourceErrors.describe(e), false);
     }
-    return new Answer.Tree(uncopied);
+    return new HostAnswer.Uncopied(uncopied);
   }
 
   private static List<String> list(NodeView view, String directory) throws IOException {

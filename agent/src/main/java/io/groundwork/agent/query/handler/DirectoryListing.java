@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -16,15 +17,12 @@ final class DirectoryListing {
 
   private DirectoryListing() {}
 
-  /**
-   * Returns the names in each directory, one per line. Fails if an existing directory cannot be
-   * read.
-   */
+  /** Returns the names in each directory. Fails if an existing directory cannot be read. */
   static Answer of(List<String> directories, NodeView view) {
-    Map<String, String> names = new TreeMap<>();
+    Map<String, List<String>> names = new TreeMap<>();
     for (String directory : directories) {
       try {
-        names.put(directory, String.join("\n", view.list(directory)));
+        names.put(directory, view.list(directory));
       } catch (NoSuchFileException | NotDirectoryException e) {
         // left out of the answer
       } catch (IOException | DirectoryIteratorException e) {
@@ -32,6 +30,6 @@ final class DirectoryListing {
         return new Answer.Failure(directory + " cannot be read: " + why, false);
       }
     }
-    return new Answer.Tree(names);
+    return new HostAnswer.Listings(names);
   }
 }

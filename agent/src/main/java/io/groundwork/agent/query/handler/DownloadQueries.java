@@ -11,7 +11,7 @@ import java.io.IOException;
 public record DownloadQueries(HostDownloader downloader) {
 
   /** Returns the answer; a {@link Answer.Failure} if the host cannot download. */
-  public Answer answer(DownloadQuery query) {
+  public Answer answer(DownloadQuery<?> query) {
     try {
       if (query instanceof DownloadQuery.FirstByte trial) {
         downloader.tryFirstByte(trial.source(), trial.proxy(), trial.size());

@@ -4,6 +4,7 @@ import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
 import io.groundwork.agent.resource.files.ResourceErrors;
@@ -35,7 +36,7 @@ final class KubernetesCommands {
   /** Longer than kubeadm needs to join, and short enough to be worthless soon. */
   private static final String TOKEN_LIFETIME = "15m";
 
-  private final Map<Class<?>, Handler<KubernetesQuery>> handlers = new HashMap<>();
+  private final Map<Class<?>, Handler<KubernetesQuery<?>>> handlers = new HashMap<>();
   private final Path root;
   private final CommandRunner commands;
 
@@ -96,7 +97,7 @@ final class KubernetesCommands {
   }
 
   /** Returns the answer; a {@link Answer.Failure} if a command failed. */
-  Answer answer(KubernetesQuery query) {
+  Answer answer(KubernetesQuery<?> query) {
     Duration limit = Duration.ofMillis(query.timeoutMillis());
     try {
       return Objects.requireNonNull(handlers.get(query.getClass())).answer(query, limit);
@@ -171,18 +172,16 @@ final class KubernetesCommands {
       argv.addAll(
           Kubectl.command("diff", Kubectl.SERVER_SIDE, Kubectl.MANAGER, "--filename=" + file));
       CommandResult result = commands.run(limit, argv);
-      Map<String, String> found = new TreeMap<>();
       String conflicts = Kubectl.conflicts(result.output());
       if (!conflicts.isEmpty()) {
-        found.put(KubernetesQuery.Differences.CONFLICT, conflicts);
         argv.add("--force-conflicts");
         result = commands.run(limit, argv);
       }
       if (result.exitCode() > 1) {
         return failure(result);
       }
-      found.putAll(ObjectDiffs.read(result.output()));
-      return new Answer.Tree(found);
+      return new ClusterAnswer.Differences(
+          new TreeMap<>(ObjectDiffs.read(result.output())), conflicts);
     } finally {
       Files.deleteIfExists(file);
     }
@@ -220,7 +219,7 @@ final class KubernetesCommands {
     credentials.put(JoinCredentials.TOKEN, join.group(1));
     credentials.put(JoinCredentials.AUTHORITY, join.group(2));
     return config.isEmpty()
-        ? new Answer.Tree(credentials)
+        ? new ClusterAnswer.Credentials(credentials)
         : withCertificateKey(limit, config, credentials);
   }
 
@@ -247,7 +246,7 @@ final class KubernetesCommands {
         return new Answer.Failure("kubeadm did not return a certificate key", false);
       }
       credentials.put(JoinCredentials.CERTIFICATE_KEY, key.group(1));
-      return new Answer.Tree(credentials);
+      return new ClusterAnswer.Credentials(credentials);
     } finally {
       Files.deleteIfExists(file);
     }

@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
@@ -14,9 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -93,16 +92,14 @@ final class NfsMounts {
     if (!commandResult.ok()) {
       throw new IOException("mount " + source + ": " + joinLines(commandResult));
     }
-    Map<String, String> found = new TreeMap<>();
-    found.put("type", "" + Files.getFileStore(mountPoint).type());
+    String type = Files.getFileStore(mountPoint).type();
     if (!query.writes()) {
       check(commands.run(limit.left(), List.of("ls", "-f", mountPoint.toString())), "ls");
-      return new Answer.Tree(found);
+      return new HostAnswer.NfsAccess(type, "not tested", "not tested");
     }
     NfsProbeFile probe = new NfsProbeFile(commands, mountPoint, limit::left);
-    found.put("root", probe.writeAs(0, 0));
-    found.put("user", probe.writeAs(query.uid(), query.gid()));
-    return new Answer.Tree(found);
+    return new HostAnswer.NfsAccess(
+        type, probe.writeAs(0, 0), probe.writeAs(query.uid(), query.gid()));
   }
 
   /** Returns the server with brackets if it is an IPv6 address, as required before the path. */

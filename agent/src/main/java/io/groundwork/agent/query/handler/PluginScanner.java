@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.resource.archive.PluginContents;
 import java.io.IOException;
@@ -38,7 +39,8 @@ final class PluginScanner {
     needed.addAll(query.plugins());
     for (String directory : needed) {
       if (!Files.isDirectory(Path.of(directory))) {
-        return new Answer.Text("not checked: " + directory + " is not installed");
+        return new HostAnswer.Plugins(
+            "", List.of(), "not checked: " + directory + " is not installed");
       }
     }
     try {
@@ -51,8 +53,7 @@ final class PluginScanner {
             true);
       }
       String listing = query.plugins().isEmpty() ? "" : listing(query);
-      return new Answer.Tree(
-          Map.of(PluginScan.LISTING, listing, PluginScan.BUILT_IN, builtIn(jars)));
+      return new HostAnswer.Plugins(listing, builtIn(jars), null);
     } catch (IOException | UncheckedIOException e) {
       return new Answer.Failure("the plug-ins cannot be scanned: " + e.getMessage(), true);
     }
@@ -114,13 +115,13 @@ final class PluginScanner {
   }
 
   /** Reads the manifests of Java's service loader, because the tool leaves these classes out. */
-  private static String builtIn(List<Path> jars) throws IOException {
+  private static List<String> builtIn(List<Path> jars) throws IOException {
     Set<String> classes = new TreeSet<>();
     for (Path jar : jars) {
       try (ZipFile zip = new ZipFile(jar.toFile())) {
         classes.addAll(PluginContents.declaredClasses(zip));
       }
     }
-    return String.join("\n", classes);
+    return List.copyOf(classes);
   }
 }

@@ -6,6 +6,7 @@ import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
+import io.groundwork.agent.wire.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ final class ProbeProcess implements AutoCloseable {
     this.libraries = libraries;
   }
 
-  Answer ask(NodeQuery query) {
+  Answer ask(NodeQuery<?> query) {
     try {
       return connection().ask(query);
     } catch (IOException e) {
@@ -148,7 +149,7 @@ final class ProbeProcess implements AutoCloseable {
     private static final long ENDING_MILLIS = 500;
 
     private final Process process;
-    private final FrameWriter<NodeQuery> writer;
+    private final FrameWriter<Request.Query> writer;
     private final Map<Integer, CompletableFuture<Answer>> pendingAnswers =
         new ConcurrentHashMap<>();
     private final AtomicInteger last = new AtomicInteger();
@@ -157,7 +158,7 @@ final class ProbeProcess implements AutoCloseable {
     ProbeConnection(Process process) {
       super("probe");
       this.process = process;
-      this.writer = new FrameWriter<>(process.getOutputStream(), NodeQuery.class);
+      this.writer = new FrameWriter<>(process.getOutputStream(), Request.Query.class);
       setDaemon(true);
       start();
     }
@@ -166,12 +167,12 @@ final class ProbeProcess implements AutoCloseable {
       return !ended && process.isAlive();
     }
 
-    Answer ask(NodeQuery query) {
+    Answer ask(NodeQuery<?> query) {
       int id = last.incrementAndGet();
       CompletableFuture<Answer> answer = new CompletableFuture<>();
       pendingAnswers.put(id, answer);
       try {
-        writer.sendLong(id, query);
+        writer.sendLong(id, new Request.Query(query));
         if (ended) {
           failPendingQueries();
         }

@@ -42,7 +42,7 @@ public final class QueryHandler implements AutoCloseable {
   private static final Path ROOT = Path.of("/");
 
   /** What the agent answers itself, by the type of a query or of its family. */
-  private final Map<Class<?>, Function<NodeQuery, Answer>> handlers = new LinkedHashMap<>();
+  private final Map<Class<?>, Function<NodeQuery<?>, Answer>> handlers = new LinkedHashMap<>();
 
   private final ProbeProcess probe;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
@@ -66,7 +66,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NfsMountStates.Query.class, q -> new NfsMountProbe(new SystemCommands()).answer(q));
     on(NodeQuery.Guarded.class, q -> confirmation().state(q.guard()));
     on(NodeQuery.Confirm.class, q -> confirmation().confirm(q.guard()));
-    on(NodeQuery.Clock.class, q -> new Answer.Text(Long.toString(System.currentTimeMillis())));
+    on(NodeQuery.Clock.class, q -> new Answer.Numeric(System.currentTimeMillis()));
     on(NodeQuery.MainProcess.class, q -> mainProcess(q.unit()));
     on(NodeQuery.Names.class, q -> DirectoryListing.of(q.directories(), new LiveView()));
     on(NodeQuery.Classes.class, q -> ClassSearch.answer(q));
@@ -103,13 +103,13 @@ public final class QueryHandler implements AutoCloseable {
   }
 
   /** Returns the answer; a {@link Answer.Failure} if the query failed. */
-  public Answer answer(NodeQuery query) {
-    for (Map.Entry<Class<?>, Function<NodeQuery, Answer>> each : handlers.entrySet()) {
+  public Answer answer(NodeQuery<?> query) {
+    for (Map.Entry<Class<?>, Function<NodeQuery<?>, Answer>> each : handlers.entrySet()) {
       if (each.getKey().isInstance(query)) {
         return each.getValue().apply(query);
       }
     }
-    return query instanceof MirrorQuery.Decompressing reading
+    return query instanceof MirrorQuery.Decompressing<?> reading
         ? decompressing.ask(query, reading.libraries())
         : probe.ask(query);
   }
@@ -120,7 +120,7 @@ public final class QueryHandler implements AutoCloseable {
 
   private static Answer mainProcess(String unit) {
     try {
-      return new Answer.Text(Integer.toString(new LiveView().unit(unit).mainPid()));
+      return new Answer.Numeric(new LiveView().unit(unit).mainPid());
     } catch (IOException e) {
       return new Answer.Failure("systemd did not report the state: " + e.getMessage(), false);
     }
@@ -128,12 +128,11 @@ public final class QueryHandler implements AutoCloseable {
 
   private static Answer exitCode(NodeQuery.ExitCode query) {
     if (SystemCommands.locate(query.command().get(0)) == null) {
-      return new Answer.Text("127");
+      return new Answer.Numeric(127);
     }
     try {
       Duration limit = Duration.ofMillis(query.timeoutMillis());
-      return new Answer.Text(
-          Integer.toString(new SystemCommands().run(limit, query.command()).exitCode()));
+      return new Answer.Numeric(new SystemCommands().run(limit, query.command()).exitCode());
     } catch (IOException e) {
       return new Answer.Failure(String.valueOf(e.getMessage()), false);
     }
@@ -212,7 +211,7 @@ public final class QueryHandler implements AutoCloseable {
       try {
         String reply = get(query.host(), query.port(), query.path(), query.timeoutMillis());
         return reply.matches("(?s)HTTP/1\\.[01] [0-9]{3}.*")
-            ? new Answer.Text(reply.substring(9, 12))
+            ? new Answer.Numeric(Integer.parseInt(reply.substring(9, 12)))
             : new Answer.Failure(
                 query.host() + ":" + query.port() + " does not answer in HTTP", false);
       } catch (IOException e) {

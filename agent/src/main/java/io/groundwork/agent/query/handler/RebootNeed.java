@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.RebootQuery.Needed;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -12,7 +13,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ final class RebootNeed {
     if (has("dnf")) {
       return evaluate(commands.run(limit, List.of("dnf", "needs-restarting", "-r")));
     }
-    return has("yum") ? withoutTool() : new Answer.Tree(Map.of());
+    return has("yum") ? withoutTool() : new HostAnswer.RebootNeed(null, null);
   }
 
   /** Debian creates its file for a new kernel only if unattended-upgrades is installed. */
@@ -82,7 +82,7 @@ final class RebootNeed {
   private static Answer evaluate(CommandResult result) {
     String output = result.output().toLowerCase(Locale.ROOT);
     if (result.ok()) {
-      return new Answer.Tree(Map.of());
+      return new HostAnswer.RebootNeed(null, null);
     }
     if (output.contains("reboot is required")) {
       return needed("needs-restarting reports updated core libraries or services");
@@ -98,10 +98,10 @@ final class RebootNeed {
   }
 
   private static Answer needed(String reason) {
-    return new Answer.Tree(Map.of(Needed.REASON, reason));
+    return new HostAnswer.RebootNeed(reason, null);
   }
 
   private static Answer withoutTool() {
-    return new Answer.Tree(Map.of(Needed.DOUBT, "needs-restarting is not installed"));
+    return new HostAnswer.RebootNeed(null, "needs-restarting is not installed");
   }
 }

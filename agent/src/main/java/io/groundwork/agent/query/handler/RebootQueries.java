@@ -3,8 +3,8 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.RebootQuery;
-import io.groundwork.agent.query.RebootQuery.Boot;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Answers the queries about the boot of this node, and reboots it. */
 final class RebootQueries {
@@ -25,7 +23,7 @@ final class RebootQueries {
     this.commands = commands;
   }
 
-  Answer answer(RebootQuery query) {
+  Answer answer(RebootQuery<?> query) {
     Duration limit = Duration.ofMillis(query.timeoutMillis());
     try {
       if (query instanceof RebootQuery.Needed needed) {
@@ -47,23 +45,20 @@ final class RebootQueries {
   }
 
   private Answer boot(Duration limit) throws IOException {
-    Map<String, String> boot = new TreeMap<>();
-    boot.put(Boot.ID, bootId());
-    boot.put(
-        Boot.SYSTEM,
-        commands.run(limit, List.of("systemctl", "is-system-running")).output().strip());
     Path record = at(RebootQuery.RECORD);
-    if (Files.exists(record)) {
-      boot.put(Boot.RECORD_TEXT, new String(Files.readAllBytes(record), StandardCharsets.UTF_8));
-    }
-    return new Answer.Tree(boot);
+    return new HostAnswer.Boot(
+        bootId(),
+        commands.run(limit, List.of("systemctl", "is-system-running")).output().strip(),
+        Files.exists(record)
+            ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8)
+            : null);
   }
 
   private Answer reboot(String boot, Duration limit) throws IOException {
     if (!bootId().equals(boot)) {
       return new Answer.Failure("the machine has another boot id than " + boot, true);
     }
-    if (command().isRunning()) {
+    if (command().describe().isRunning()) {
       return new Answer.Failure("the command of an earlier run is still running", false);
     }
     CommandResult result = commands.run(limit, List.of("systemctl", "reboot"));

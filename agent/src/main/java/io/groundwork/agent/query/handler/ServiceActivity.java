@@ -5,6 +5,7 @@ import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the activity of the main process of a unit from the counters of the kernel (/proc/PID/io)
@@ -43,39 +45,28 @@ final class ServiceActivity {
 
   /** Answers {@link NodeQuery.UnitWork}. */
   Answer of(String unit) {
-    Map<String, String> seen = new HashMap<>();
     try {
       UnitState state = view.unit(unit);
-      seen.put("active", state.active());
-      seen.put("sub", state.sub());
-      seen.put("pid", Integer.toString(state.mainPid()));
-      if (state.load().equals("not-found")) {
-        seen.put("load", state.load());
-      }
-      if (state.mainPid() > 0) {
-        long bytes = bytes(state.mainPid());
-        if (bytes >= 0) {
-          seen.put("bytes", Long.toString(bytes));
-        }
-        seen.put("words", words(unit, state.mainPid()));
-      } else {
-        long seconds = secondsSinceChange(unit);
-        if (seconds >= 0) {
-          seen.put("seconds", Long.toString(seconds));
-        }
-      }
+      int pid = state.mainPid();
+      return new HostAnswer.UnitActivity(
+          !state.load().equals("not-found"),
+          state.active(),
+          state.sub(),
+          pid,
+          pid > 0 ? null : secondsSinceChange(unit),
+          pid > 0 ? bytes(pid) : null,
+          pid > 0 ? words(unit, pid) : "");
     } catch (IOException e) {
       return new Answer.Failure("systemd did not report the state: " + e.getMessage(), false);
     }
-    return new Answer.Tree(seen);
   }
 
   /**
-   * Returns the bytes that the process has read and written; -1 if the kernel does not count them.
-   * System calls include data from the page cache, disk counters include memory-mapped files. For
-   * each direction, the larger number is used.
+   * Returns the bytes that the process has read and written; null if the kernel does not count
+   * them. System calls include data from the page cache, disk counters include memory-mapped files.
+   * For each direction, the larger number is used.
    */
-  private long bytes(int pid) {
+  private @Nullable Long bytes(int pid) {
     Map<String, Long> counts = new HashMap<>();
     for (String line : procFiles.lines("/proc/" + pid + "/io")) {
       int colon = line.indexOf(": ");
@@ -85,7 +76,7 @@ final class ServiceActivity {
       }
     }
     return counts.isEmpty()
-        ? -1
+        ? null
         : Math.max(of(counts, "rchar"), of(counts, "read_bytes"))
             + Math.max(of(counts, "wchar"), of(counts, "write_bytes"));
   }
@@ -94,8 +85,8 @@ final class ServiceActivity {
     return counts.getOrDefault(name, 0L);
   }
 
-  /** Returns for how long the unit has been in its state; -1 if systemd does not know. */
-  private long secondsSinceChange(String unit) throws IOException {
+  /** Returns for how long the unit has been in its state; null if systemd does not know. */
+  private @Nullable Long secondsSinceChange(String unit) throws IOException {
     String changed =
         commands
             .run(LIMIT, List.of("systemctl", "show", "-p", CHANGED, "--", unit))
@@ -104,7 +95,7 @@ final class ServiceActivity {
             .replace(CHANGED + "=", "");
     List<String> uptime = procFiles.lines("/proc/uptime");
     if (!changed.matches("[1-9][0-9]{0,17}") || uptime.isEmpty()) {
-      return -1;
+      return null;
     }
     double now = Double.parseDouble(uptime.get(0).split(" ", 2)[0]);
     return Math.max(0, (long) now - Long.parseLong(changed) / 1_000_000);

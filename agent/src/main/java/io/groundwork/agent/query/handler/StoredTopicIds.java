@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class StoredTopicIds {
     }
     Map<String, String> texts = new TreeMap<>();
     ids.forEach((topic, all) -> texts.put(topic, String.join(" ", all)));
-    return new Answer.Tree(texts);
+    return new HostAnswer.TopicIds(texts);
   }
 
   private static void add(

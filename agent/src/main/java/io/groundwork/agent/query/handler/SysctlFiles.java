@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.agent.resource.files.ResourceErrors;
@@ -67,7 +68,7 @@ final class SysctlFiles {
     } catch (IOException e) {
       return new Answer.Failure(ResourceErrors.describe(e), false);
     }
-    return new Answer.Tree(overrides);
+    return new HostAnswer.SysctlOverrides(overrides);
   }
 
   /** Returns the paths by the names of the files. */

@@ -1,6 +1,7 @@
 package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.ByteArrayInputStream;
@@ -21,8 +22,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +44,9 @@ import org.jspecify.annotations.Nullable;
 final class TlsHandshake {
   private static final Pattern CERTIFICATE = Pattern.compile("-BEGIN CERTIFICATE-+([^-]+)-");
 
-  private final Map<String, String> seen = new TreeMap<>();
+  private @Nullable String digest;
+  private String chainDigest = "";
+  private String authorities = "";
 
   /** Decides whether the server is accepted; null if every one is. */
   private final @Nullable X509ExtendedTrustManager client;
@@ -69,7 +71,7 @@ final class TlsHandshake {
     NodeQuery.TlsServer server =
         new NodeQuery.TlsServer(query.host(), query.port(), query.timeoutMillis());
     Answer answer = handshake.connect(server, query.name());
-    return answer instanceof Answer.Tree
+    return answer instanceof HostAnswer.Certificate
         ? new Answer.Text(handshake.firstExpiry.toString())
         : answer;
   }
@@ -115,7 +117,7 @@ final class TlsHandshake {
       }
     } catch (IOException e) {
       // A server that wants a certificate ends the connection after it has shown its own.
-      if (seen.isEmpty()) {
+      if (digest == null) {
         return e.getCause() instanceof CertificateException refusal
             ? new Answer.Failure(
                 String.valueOf(refusal.getMessage()).replaceAll("sun\\.security\\.\\S+: ", ""),
@@ -125,7 +127,7 @@ final class TlsHandshake {
     } catch (GeneralSecurityException e) {
       return new Answer.Failure("this Java runtime does not support TLS 1.2: " + e, true);
     }
-    return new Answer.Tree(seen);
+    return new HostAnswer.Certificate(Objects.requireNonNull(digest), chainDigest, authorities);
   }
 
   /** Remembers the server's certificates, unless the client refuses them. */
@@ -133,15 +135,15 @@ final class TlsHandshake {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {
       try {
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain[0].getEncoded());
-        seen.put(NodeQuery.TlsServer.CERTIFICATE, HexFormat.of().formatHex(digest));
+        byte[] own = MessageDigest.getInstance("SHA-256").digest(chain[0].getEncoded());
+        digest = HexFormat.of().formatHex(own);
         MessageDigest all = MessageDigest.getInstance("SHA-256");
         for (X509Certificate each : chain) {
           all.update(each.getEncoded());
           Instant end = each.getNotAfter().toInstant();
           firstExpiry = end.isBefore(firstExpiry) ? end : firstExpiry;
         }
-        seen.put(NodeQuery.TlsServer.CHAIN, HexFormat.of().formatHex(all.digest()));
+        chainDigest = HexFormat.of().formatHex(all.digest());
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException(e);
       }
@@ -188,7 +190,7 @@ final class TlsHandshake {
       for (Principal issuer : issuers == null ? new Principal[0] : issuers) {
         names.add(issuer.getName());
       }
-      seen.put(NodeQuery.TlsServer.AUTHORITIES, String.join("; ", names));
+      authorities = String.join("; ", names);
       return null;
     }
 

@@ -1,7 +1,6 @@
 package io.groundwork.agent.resource.kubernetes;
 
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import java.io.IOException;
 import java.util.Comparator;
@@ -97,16 +96,12 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
 
   /** Returns a column by the names of the objects. */
   private Map<String, String> list(String kind, String selector, String column) throws IOException {
-    Answer answer =
-        node.ask(
-            new KubernetesQuery.Objects(
-                kind, namespace, selector, List.of(".metadata.name", column), MILLIS));
-    if (!(answer instanceof Answer.Text table)) {
-      throw new IOException(
-          answer instanceof Answer.Failure failure ? failure.reason() : "no answer");
-    }
+    KubernetesQuery.Objects query =
+        new KubernetesQuery.Objects(
+            kind, namespace, selector, List.of(".metadata.name", column), MILLIS);
     Map<String, String> cells = new TreeMap<>();
-    table
+    node.ask(query)
+        .orThrow()
         .text()
         .lines()
         .map(line -> (line + "\t").split("\t", -1))

@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,11 +30,15 @@ class ClassSearchTest {
     }
     Files.writeString(libs.resolve("broken.jar"), "<html>");
 
-    assertThat(search(libs + "/*")).isEqualTo(new Answer.Tree(Map.of("a.B", libs + "/a.jar")));
+    assertThat(search(libs + "/*"))
+        .isEqualTo(new HostAnswer.Classes(Map.of("a.B", List.of(libs + "/a.jar")), null));
   }
 
   @Test
   void nothingIsMissingFromAClassPathThatIsNotInstalled() {
-    assertThat(search(libs + "/later/*")).isInstanceOf(Answer.Text.class);
+    assertThat(search(libs + "/later/*"))
+        .isInstanceOfSatisfying(
+            HostAnswer.Classes.class,
+            found -> assertThat(found.unchecked()).endsWith("later is not installed"));
   }
 }

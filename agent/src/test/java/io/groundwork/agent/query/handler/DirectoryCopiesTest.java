@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +32,13 @@ class DirectoryCopiesTest {
 
     assertThat(uncopied("from"))
         .isEqualTo(
-            new Answer.Tree(Map.of("older", "0.log", "shorter", "0.log", "missing", "0.log")));
+            new HostAnswer.Uncopied(
+                Map.of("older", "0.log", "shorter", "0.log", "missing", "0.log")));
   }
 
   @Test
   void aDirectoryThatIsGoneHasNothingToCopy() {
-    assertThat(uncopied("gone")).isEqualTo(new Answer.Tree(Map.of()));
+    assertThat(uncopied("gone")).isEqualTo(new HostAnswer.Uncopied(Map.of()));
   }
 
   private Answer uncopied(String from) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,14 +28,14 @@ class DirectoryListingTest {
 
     assertThat(list("/data", "/empty", "/file", "/missing", "/file/below", "/link"))
         .isEqualTo(
-            new Answer.Tree(
+            new HostAnswer.Listings(
                 Map.of(
                     "/data",
-                    "a-0\nmeta.properties",
+                    List.of("a-0", "meta.properties"),
                     "/empty",
-                    "",
+                    List.of(),
                     "/link",
-                    "a-0\nmeta.properties")));
+                    List.of("a-0", "meta.properties"))));
   }
 
   @Test

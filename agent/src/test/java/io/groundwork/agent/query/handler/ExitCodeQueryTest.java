@@ -20,8 +20,8 @@ class ExitCodeQueryTest {
 
   @Test
   void theAnswerIsTheExitCode() {
-    assertThat(ask(10_000, "sh", "-c", "exit 3")).isEqualTo(new Answer.Text("3"));
-    assertThat(ask(10_000, "/nonexistent/tool")).isEqualTo(new Answer.Text("127"));
+    assertThat(ask(10_000, "sh", "-c", "exit 3")).isEqualTo(new Answer.Numeric(3));
+    assertThat(ask(10_000, "/nonexistent/tool")).isEqualTo(new Answer.Numeric(127));
   }
 
   @Test

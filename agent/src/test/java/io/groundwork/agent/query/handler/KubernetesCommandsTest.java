@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.Differences;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
@@ -39,7 +40,7 @@ class KubernetesCommandsTest {
     outputs.add(new CommandResult(exit, output));
   }
 
-  private Answer answer(KubernetesQuery query) {
+  private Answer answer(KubernetesQuery<?> query) {
     return new KubernetesCommands(
             root,
             (limit, argv) -> {
@@ -94,14 +95,15 @@ class KubernetesCommandsTest {
             + diff("rbac.authorization.k8s.io.v1.ClusterRole..system:x.y", "@@ -1 +1 @@", "-a"));
     assertThat(answer(new Differences("kind: StatefulSet\n", MILLIS)))
         .isEqualTo(
-            new Answer.Tree(
+            new ClusterAnswer.Differences(
                 Map.of(
                     "StatefulSet kafka/broker",
                     " spec:\n-  a: 1\n+  a: 2\n",
                     "Namespace kafka",
                     "",
                     "ClusterRole system:x.y",
-                    "-a\n")));
+                    "-a\n"),
+                ""));
     assertThat(files).containsExactly("kind: StatefulSet\n");
     expectNoFilesLeft();
   }
@@ -122,17 +124,19 @@ class KubernetesCommandsTest {
       "   name: settings"
     };
     prints(1, diff("v1.ConfigMap.kafka.settings", lines));
-    assertThat(answer(new Differences("x", MILLIS))).isEqualTo(new Answer.Tree(Map.of()));
+    assertThat(answer(new Differences("x", MILLIS)))
+        .isEqualTo(new ClusterAnswer.Differences(Map.of(), ""));
 
     List<String> more = new ArrayList<>(Arrays.asList(lines));
     more.addAll(List.of(" data:", "-  time: 5", "+  time: 6"));
     prints(1, diff("v1.ConfigMap.kafka.settings", more.toArray(String[]::new)));
     assertThat(answer(new Differences("x", MILLIS)))
         .isEqualTo(
-            new Answer.Tree(
+            new ClusterAnswer.Differences(
                 Map.of(
                     "ConfigMap kafka/settings",
-                    " metadata:\n   name: settings\n data:\n-  time: 5\n+  time: 6\n")));
+                    " metadata:\n   name: settings\n data:\n-  time: 5\n+  time: 6\n"),
+                ""));
   }
 
   @Test
@@ -148,10 +152,11 @@ class KubernetesCommandsTest {
             " kind: Secret"));
     assertThat(answer(new Differences("x", MILLIS)))
         .isEqualTo(
-            new Answer.Tree(
+            new ClusterAnswer.Differences(
                 Map.of(
                     "Secret pulsar/token",
-                    " data:\n-  TOKEN: ********\n+  TOKEN: ********\n kind: Secret\n")));
+                    " data:\n-  TOKEN: ********\n+  TOKEN: ********\n kind: Secret\n"),
+                ""));
   }
 
   @Test
@@ -165,13 +170,10 @@ class KubernetesCommandsTest {
     prints(1, diff("apps.v1.Deployment.x.y", "@@ -1 +1 @@", "-replicas: 2", "+replicas: 3"));
     assertThat(answer(new Differences("x", MILLIS)))
         .isEqualTo(
-            new Answer.Tree(
-                Map.of(
-                    Differences.CONFLICT,
-                    "conflicts with \"kubectl-edit\" using apps/v1:\n"
-                        + "- .spec.replicas\n- .spec.paused",
-                    "Deployment x/y",
-                    "-replicas: 2\n+replicas: 3\n")));
+            new ClusterAnswer.Differences(
+                Map.of("Deployment x/y", "-replicas: 2\n+replicas: 3\n"),
+                "conflicts with \"kubectl-edit\" using apps/v1:\n"
+                    + "- .spec.replicas\n- .spec.paused"));
     assertThat(commands.get(1)).endsWith(" --force-conflicts");
   }
 
@@ -189,13 +191,14 @@ class KubernetesCommandsTest {
     prints(0, "W1219 10:00:00.1 7 configset.go:348] cannot validate component configs\n" + JOIN);
     assertThat(answer(new JoinCredentials("", MILLIS)))
         .isEqualTo(
-            new Answer.Tree(
+            new ClusterAnswer.Credentials(
                 Map.of("token", "abcdef.0123456789abcdef", "ca-hash", "sha256:" + KEY)));
     assertThat(commands).singleElement().asString().contains("--ttl=15m");
 
     prints(0, JOIN);
     prints(0, "[upload-certs] Storing the certificates\n[upload-certs] Using key:\n" + KEY + "\n");
-    assertThat(((Answer.Tree) answer(new JoinCredentials("kind: X\n", MILLIS))).data())
+    assertThat(
+            ((ClusterAnswer.Credentials) answer(new JoinCredentials("kind: X\n", MILLIS))).byName())
         .containsEntry("certificate-key", KEY);
     assertThat(files).containsExactly("kind: X\n");
     expectNoFilesLeft();
@@ -294,7 +297,7 @@ class KubernetesCommandsTest {
         root.resolve("proc/78/cgroup"),
         "0::/kubepods.slice/kubepods-pod" + pod.replace('-', '_') + ".slice/cri-x.scope\n");
     prints(1, "pod 10.244.2.3 does not answer within 3000 ms\n");
-    KubernetesQuery query =
+    KubernetesQuery<?> query =
         new KubernetesQuery.PodConnections(pod, List.of("10.244.2.3:1"), "10.96.0.10", "a", MILLIS);
     assertThat(answer(query))
         .isEqualTo(new Answer.Failure("pod 10.244.2.3 does not answer within 3000 ms", false));

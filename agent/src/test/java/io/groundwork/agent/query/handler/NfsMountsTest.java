@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,9 +77,9 @@ class NfsMountsTest {
                 "stat", output("1001"),
                 "rm", output("")));
     Answer answer = new NfsMounts(home, commandRunner).answer(query());
-    assertThat(((Answer.Tree) answer).data())
-        .containsEntry("root", "1001")
-        .containsEntry("user", "1001");
+    assertThat((HostAnswer.NfsAccess) answer)
+        .extracting(HostAnswer.NfsAccess::root, HostAnswer.NfsAccess::user)
+        .containsExactly("1001", "1001");
     assertThat(commands).filteredOn(r -> r.contains(" rm -f ")).hasSize(2);
     assertThat(commands).anyMatch(r -> r.startsWith("setpriv --reuid=1001 "));
     assertThat(remainingFiles()).isEmpty();
@@ -90,7 +91,7 @@ class NfsMountsTest {
         new CommandResult(1, "cp: cannot create regular file 'HOME/x': Permission denied\n");
     CommandRunner commandRunner = runner(Map.of("mount", output(""), "cp", denied));
     Answer answer = new NfsMounts(home, commandRunner).answer(query());
-    assertThat(((Answer.Tree) answer).data()).containsEntry("user", "Permission denied");
+    assertThat(((HostAnswer.NfsAccess) answer).user()).isEqualTo("Permission denied");
   }
 
   @Test

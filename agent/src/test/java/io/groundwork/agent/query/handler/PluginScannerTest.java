@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.PluginScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -53,12 +53,7 @@ class PluginScannerTest {
   @Test
   void theToolRunsOnceAndNeverAsRoot() {
     Answer wanted =
-        new Answer.Tree(
-            Map.of(
-                PluginScan.LISTING,
-                "ERROR Failed\nrow",
-                PluginScan.BUILT_IN,
-                "org.example.LongConverter"));
+        new HostAnswer.Plugins("ERROR Failed\nrow", List.of("org.example.LongConverter"), null);
 
     assertThat(List.of(scan("shop"), scan("shop"))).containsExactly(wanted, wanted);
     assertThat(commands).hasSize(1);
@@ -69,8 +64,9 @@ class PluginScannerTest {
 
   @Test
   void nothingRunsWithoutPluginsOrBeforeTheyAreUnpacked() {
-    assertThat(scan()).isInstanceOf(Answer.Tree.class);
-    assertThat(scan("shop", "later")).isInstanceOf(Answer.Text.class);
+    assertThat(((HostAnswer.Plugins) scan()).unchecked()).isNull();
+    assertThat(((HostAnswer.Plugins) scan("shop", "later")).unchecked())
+        .endsWith("later is not installed");
     assertThat(commands).isEmpty();
   }
 

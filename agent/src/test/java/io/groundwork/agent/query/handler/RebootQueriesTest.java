@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.CommandState;
 import io.groundwork.agent.query.RebootQuery.Needed;
@@ -14,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +40,7 @@ class RebootQueriesTest {
     Files.writeString(root.resolve(path), content);
   }
 
-  private Answer ask(RebootQuery query) {
+  private Answer ask(RebootQuery<?> query) {
     return new RebootQueries(root, this::run).answer(query);
   }
 
@@ -51,19 +52,19 @@ class RebootQueriesTest {
     return result;
   }
 
-  private Map<String, String> tree(RebootQuery query) {
-    return ((Answer.Tree) ask(query)).data();
+  private <A extends Answer> A read(RebootQuery<A> query) {
+    return QueryResult.of(query, ask(query)).answer();
   }
 
   private Answer start(String attempt, String command) {
     return ask(new RebootQuery.StartCommand(attempt, command, MILLIS));
   }
 
-  private Map<String, String> end() throws InterruptedException {
-    while (tree(new CommandState(MILLIS)).containsValue(CommandState.RUNNING)) {
+  private HostAnswer.Command end() throws InterruptedException {
+    while (read(new CommandState(MILLIS)).isRunning()) {
       Thread.sleep(10);
     }
-    return tree(new CommandState(MILLIS));
+    return read(new CommandState(MILLIS));
   }
 
   @Test
@@ -82,9 +83,9 @@ class RebootQueriesTest {
         "echo \"$HOME\" 'a $b' >&2; echo >>%s; [ $(wc -l <%<s) -gt 1 ]".formatted(count);
 
     start("one", command);
-    assertThat(end()).isEqualTo(Map.of("state", "1", "output", "/root a $b"));
+    assertThat(end()).isEqualTo(new HostAnswer.Command(false, 1, "/root a $b"));
     start("one", command);
-    assertThat(end()).containsEntry("state", "0");
+    assertThat(end().exitCode()).isZero();
     start("one", command);
     end();
     assertThat(Files.readAllLines(count)).hasSize(2);
@@ -103,11 +104,11 @@ class RebootQueriesTest {
     assertThat(start("one", command).toString()).contains("is still running");
     assertThat(start("two", "true")).isInstanceOf(Answer.Failure.class);
     put("proc/sys/kernel/random/boot_id", "second\n");
-    assertThat(tree(new CommandState(MILLIS))).containsEntry("state", CommandState.KILLED);
+    assertThat(read(new CommandState(MILLIS))).isEqualTo(new HostAnswer.Command(false, null, ""));
 
     put("proc/sys/kernel/random/boot_id", "first\n");
     Files.delete(root.resolve("hold"));
-    assertThat(end()).containsEntry("state", "0");
+    assertThat(end().exitCode()).isZero();
   }
 
   @Test
@@ -128,26 +129,29 @@ class RebootQueriesTest {
   void debianAsksWithAFileOrWithAKernelThatCameAfterTheBoot() throws IOException {
     put("boot/vmlinuz-6.1.0-30", "");
     put("proc/stat", "cpu 1\nbtime 99999999999\n");
-    assertThat(tree(new Needed(MILLIS))).isEmpty();
+    assertThat(read(new Needed(MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
 
     put("proc/stat", "cpu 1\nbtime 1000\n");
-    assertThat(tree(new Needed(MILLIS)).get(Needed.REASON)).startsWith("/boot/vmlinuz-6.1.0-30");
+    assertThat(read(new Needed(MILLIS)).reason()).startsWith("/boot/vmlinuz-6.1.0-30");
 
     put("run/reboot-required", "");
-    assertThat(tree(new Needed(MILLIS))).containsValue("/run/reboot-required exists");
+    assertThat(read(new Needed(MILLIS)).reason()).isEqualTo("/run/reboot-required exists");
   }
 
   @Test
   void anErrorOfDnfIsNoRequestForAReboot() throws IOException {
     put("usr/bin/dnf", "");
-    assertThat(tree(new Needed(MILLIS))).isEmpty();
+    assertThat(read(new Needed(MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
     assertThat(programs).containsExactly("dnf needs-restarting -r");
 
     result =
         new CommandResult(1, "  * glibc\n\nReboot is required to fully utilize these updates.");
-    assertThat(tree(new Needed(MILLIS))).containsOnlyKeys(Needed.REASON);
+    assertThat(read(new Needed(MILLIS)))
+        .hasNoNullFieldsOrPropertiesExcept("doubt")
+        .hasAllNullFieldsOrPropertiesExcept("reason");
     result = new CommandResult(1, "No such command: needs-restarting.");
-    assertThat(tree(new Needed(MILLIS))).containsOnlyKeys(Needed.DOUBT);
+    assertThat(read(new Needed(MILLIS)))
+        .isEqualTo(new HostAnswer.RebootNeed(null, "needs-restarting is not installed"));
     result = new CommandResult(1, "Error: rpmdb open failed");
     assertThat(ask(new Needed(MILLIS))).isInstanceOf(Answer.Failure.class);
   }
@@ -163,6 +167,7 @@ class RebootQueriesTest {
 
     assertThat(start("first attempt", "echo patched"))
         .isEqualTo(new Answer.Text("the command has succeeded in the interrupted run"));
-    assertThat(tree(new RebootQuery.CommandState(MILLIS))).containsValues("0", "patched");
+    assertThat(read(new RebootQuery.CommandState(MILLIS)))
+        .isEqualTo(new HostAnswer.Command(false, 0, "patched"));
   }
 }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.SystemdRelease;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -68,22 +68,21 @@ class ServiceActivityTest {
     journal = "INFO Loading logs\nINFO Loaded one\n";
     assertThat(answer())
         .isEqualTo(
-            new Answer.Tree(
-                Map.of(
-                    "active", "active",
-                    "sub", "running",
-                    "pid", "812",
-                    "bytes", "13192",
-                    "words", "INFO Loading logs\nINFO Loaded one")));
+            new HostAnswer.UnitActivity(
+                true,
+                "active",
+                "running",
+                812,
+                null,
+                13192L,
+                "INFO Loading logs\nINFO Loaded one"));
     assertThat(commands.get(1)).contains("_SYSTEMD_UNIT=kafka.service", "_PID=812", "-b");
   }
 
   @Test
   void missingCountersAndJournalAreOmitted() {
     assertThat(answer())
-        .isEqualTo(
-            new Answer.Tree(
-                Map.of("active", "active", "sub", "running", "pid", "812", "words", "")));
+        .isEqualTo(new HostAnswer.UnitActivity(true, "active", "running", 812, null, null, ""));
   }
 
   @Test
@@ -91,7 +90,7 @@ class ServiceActivityTest {
     unitProperties = "LoadState=loaded\nActiveState=activating\nSubState=auto-restart\nMainPID=0\n";
     assertThat(answer())
         .isEqualTo(
-            new Answer.Tree(Map.of("active", "activating", "sub", "auto-restart", "pid", "0")));
+            new HostAnswer.UnitActivity(true, "activating", "auto-restart", 0, null, null, ""));
   }
 
   @Test
@@ -99,7 +98,7 @@ class ServiceActivityTest {
     unitProperties = "LoadState=not-found\nActiveState=inactive\nSubState=dead\nMainPID=0\n";
     assertThat(answer())
         .isInstanceOfSatisfying(
-            Answer.Tree.class, tree -> assertThat(tree.data()).containsEntry("load", "not-found"));
+            HostAnswer.UnitActivity.class, unit -> assertThat(unit.isInstalled()).isFalse());
   }
 
   @Test
@@ -109,9 +108,7 @@ class ServiceActivityTest {
     unitProperties = "LoadState=loaded\nActiveState=failed\nSubState=failed\nMainPID=0\n";
     stopped = "InactiveEnterTimestampMonotonic=3000000000\n";
     assertThat(answer())
-        .isEqualTo(
-            new Answer.Tree(
-                Map.of("active", "failed", "sub", "failed", "pid", "0", "seconds", "600")));
+        .isEqualTo(new HostAnswer.UnitActivity(true, "failed", "failed", 0, 600L, null, ""));
   }
 
   @Test
@@ -119,9 +116,8 @@ class ServiceActivityTest {
     journal = "x".repeat(100_000) + " the end";
     assertThat(answer())
         .isInstanceOfSatisfying(
-            Answer.Tree.class,
-            tree ->
-                assertThat(tree.data().get("words")).hasSizeLessThan(40_000).endsWith("the end"));
+            HostAnswer.UnitActivity.class,
+            unit -> assertThat(unit.journal()).hasSizeLessThan(40_000).endsWith("the end"));
   }
 
   @Test

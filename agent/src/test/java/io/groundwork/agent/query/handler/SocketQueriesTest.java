@@ -26,7 +26,7 @@ class SocketQueriesTest {
   @Test
   void aListeningPortAcceptsAConnection() throws IOException {
     try (ServerSocket server = listen()) {
-      NodeQuery query = new NodeQuery.Connect("127.0.0.1", server.getLocalPort(), 2000);
+      NodeQuery<?> query = new NodeQuery.Connect("127.0.0.1", server.getLocalPort(), 2000);
       assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Text(""));
     }
   }
@@ -45,7 +45,7 @@ class SocketQueriesTest {
   @Test
   void aSilentServerIsReportedAfterTheTimeLimit() throws IOException {
     try (ServerSocket server = listen()) {
-      NodeQuery query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 200);
+      NodeQuery<?> query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 200);
       String why = "127.0.0.1:" + server.getLocalPort() + ": no answer within 200 ms";
       assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Failure(why, false));
     }
@@ -56,7 +56,7 @@ class SocketQueriesTest {
     try (ServerSocket server = listen()) {
       Thread answering = new Thread(() -> answer(server));
       answering.start();
-      NodeQuery query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 5000);
+      NodeQuery<?> query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 5000);
       assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Text("srvr? Mode: leader\n"));
       answering.join();
     }
@@ -76,7 +76,7 @@ class SocketQueriesTest {
       answering.start();
       int port = server.getLocalPort();
       assertThat(queryHandler.answer(new NodeQuery.HttpStatus("127.0.0.1", port, "/metrics", 5000)))
-          .isEqualTo(new Answer.Text("200"));
+          .isEqualTo(new Answer.Numeric(200));
       assertThat(queryHandler.answer(new NodeQuery.Metric("127.0.0.1", port, "up", 5000)))
           .isEqualTo(new Answer.Text("up{a=\"b\"} 1"));
       assertThat(queryHandler.answer(new NodeQuery.Metric("127.0.0.1", port, "down", 5000)))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +35,6 @@ class StoredTopicIdsTest {
             StoredTopicIds.answer(
                 new NodeQuery.TopicIds(List.of("/data", "/missing"), 1000),
                 new LiveView(root, new SystemCommands())))
-        .isEqualTo(new Answer.Tree(Map.of("my-orders", "A B")));
+        .isEqualTo(new HostAnswer.TopicIds(Map.of("my-orders", "A B")));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class SysctlFilesTest {
     Answer answer =
         new SysctlFiles(new LiveView(root, new SystemCommands()))
             .answer(new NodeQuery.SysctlOverrides(Map.of(KEY, "1"), 1000));
-    return ((Answer.Tree) answer).data();
+    return ((HostAnswer.SysctlOverrides) answer).byKey();
   }
 
   @Test

@@ -49,7 +49,7 @@ class UpgradeQueriesTest {
     return Files.writeString(root.resolve(path), content);
   }
 
-  private Answer ask(KubernetesQuery query) {
+  private Answer ask(KubernetesQuery<?> query) {
     return new KubernetesCommands(
             root,
             (limit, argv) -> {
@@ -107,7 +107,7 @@ class UpgradeQueriesTest {
 
   @Test
   void aProgramIsFoundAnywhereInItsTree() throws IOException {
-    KubernetesQuery query = new KubernetesQuery.ProgramVersion("/opt/k", "kubectl", 1000);
+    KubernetesQuery<?> query = new KubernetesQuery.ProgramVersion("/opt/k", "kubectl", 1000);
     Path program = put("opt/k/kubernetes/node/bin/kubectl", "");
     assertThat(ask(query)).isEqualTo(new Answer.Failure("/opt/k has no program kubectl", true));
 

@@ -2,6 +2,7 @@ package io.groundwork.agent.resource.kubernetes;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.KubernetesCertificates;
 import io.groundwork.agent.resource.TempMachine;
@@ -99,7 +100,7 @@ public final class FakeKubernetes {
     }
   }
 
-  public Answer answer(KubernetesQuery query) {
+  public Answer answer(KubernetesQuery<?> query) {
     if (query instanceof KubernetesQuery.Images) {
       return new Answer.Text(String.join("\n", images));
     }
@@ -110,7 +111,8 @@ public final class FakeKubernetes {
       if (!rejection.isEmpty()) {
         return new Answer.Failure(rejection, false);
       }
-      return new Answer.Tree(hasObjects ? Map.of() : Map.of("ConfigMap kafka/settings", ""));
+      return new ClusterAnswer.Differences(
+          hasObjects ? Map.of() : Map.of("ConfigMap kafka/settings", ""), "");
     }
     if (query instanceof KubernetesQuery.Objects objects && objects.kind().equals("nodes")) {
       String taint =

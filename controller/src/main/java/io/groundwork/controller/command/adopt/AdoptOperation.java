@@ -1,13 +1,11 @@
 package io.groundwork.controller.command.adopt;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.controller.command.init.NamedHosts;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.adoption.AdoptionFindings;
 import io.groundwork.controller.component.kafka.adoption.FormerHost;
 import io.groundwork.controller.engine.HostExecutor;
@@ -121,11 +119,12 @@ public record AdoptOperation(
   }
 
   private static FormerHost survey(RunContext context, PlanContext reached, NamedHost host) {
-    Answer answer = context.sessionPool().ask(host.name(), new FormerProcesses.Query(MILLIS));
-    if (!(answer instanceof FormerProcesses found)) {
-      throw context.refuse(
-          host.name(), "processes not found", Verdict.closed(answer).why(), "Run adopt again.");
-    }
+    FormerProcesses found =
+        context
+            .sessionPool()
+            .ask(host.name(), new FormerProcesses.Query(MILLIS))
+            .orThrow(
+                why -> context.refuse(host.name(), "processes not found", why, "Run adopt again."));
     Facts facts = Objects.requireNonNull(reached.facts().get(host.name()));
     return new FormerHost(host.name(), host, facts, found);
   }

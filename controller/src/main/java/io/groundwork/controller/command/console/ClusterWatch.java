@@ -1,12 +1,11 @@
 package io.groundwork.controller.command.console;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaUsage;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.command.status.StatusReader;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.engine.Cancellation;
@@ -192,11 +191,11 @@ final class ClusterWatch implements AutoCloseable {
     return broker.process().isListening();
   }
 
-  private void record(Answer answer) {
+  private void record(QueryResult<KafkaUsage> answer) {
     history =
-        answer instanceof KafkaUsage read
-            ? history.with(masker.mask(KafkaUsage.class, read), Instant.now())
-            : history.failed(masker.output(Verdict.closed(answer).why()));
+        answer.isAnswered()
+            ? history.with(masker.mask(KafkaUsage.class, answer.answer()), Instant.now())
+            : history.failed(masker.output(answer.why()));
   }
 
   /** Returns a context of its own, so that nothing piles up in the run's, and no loss ends it. */

@@ -1,6 +1,5 @@
 package io.groundwork.controller.command.console;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.report.FailureException;
@@ -114,14 +113,13 @@ final class KeptConnection {
     int millis = (int) pace.silence().toMillis();
     do {
       publish(CompletableFuture.completedFuture(session));
-      CompletableFuture<Answer> time =
-          executor.start(() -> session.ask(new NodeQuery.Clock(millis)));
+      CompletableFuture<?> time = executor.start(() -> session.ask(new NodeQuery.Clock(millis)));
       CompletableFuture<Boolean> isInTime =
           time.thenApply(answer -> true).completeOnTimeout(false, millis, TimeUnit.MILLISECONDS);
       if (!HostExecutor.join(isInTime)) {
         publish(CompletableFuture.failedFuture(silence()));
         onSilence.run();
-        Answer unused = HostExecutor.join(time);
+        Object unused = HostExecutor.join(time);
       }
     } while (!isClosedWithin(pace.refresh().dividedBy(2)));
   }

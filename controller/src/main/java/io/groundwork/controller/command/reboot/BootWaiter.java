@@ -1,8 +1,8 @@
 package io.groundwork.controller.command.reboot;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RebootQuery;
-import io.groundwork.agent.query.RebootQuery.Boot;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.Ticker;
 import io.groundwork.controller.report.Event;
@@ -14,7 +14,6 @@ import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.session.SessionException.NoAnswerException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Opens sessions with machines that are shutting down or booting, as soon as they are up. */
@@ -94,12 +93,11 @@ final class BootWaiter {
   private Session connect(Host host, @Nullable String formerBoot) {
     Session session = context.runInputs().connector().open(host);
     try {
-      Answer answer = session.ask(new RebootQuery.Boot(RebootHost.MILLIS));
-      Map<String, String> boot = answer instanceof Answer.Tree tree ? tree.data() : Map.of();
-      if (boot.getOrDefault(Boot.SYSTEM, "").equals("stopping")) {
+      QueryResult<HostAnswer.Boot> boot = session.ask(new RebootQuery.Boot(RebootHost.MILLIS));
+      if (boot.matches(now -> now.system().equals("stopping"))) {
         throw notUp(host, "it is shutting down");
       }
-      if (formerBoot != null && boot.getOrDefault(Boot.ID, formerBoot).equals(formerBoot)) {
+      if (formerBoot != null && !boot.matches(now -> !now.id().equals(formerBoot))) {
         throw notUp(host, "it answers, but has no new boot id");
       }
       return session;

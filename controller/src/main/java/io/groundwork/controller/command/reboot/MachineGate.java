@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.CommandState;
@@ -48,14 +49,14 @@ interface MachineGate extends Gate {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer = nodeQueries.ask(host, new CommandState(RebootHost.MILLIS));
-      if (!(answer instanceof Answer.Tree tree)) {
-        return Verdict.closed(answer);
-      }
-      return CommandState.RUNNING.equals(tree.data().get(CommandState.STATE))
-          ? new Verdict.NotYet(
-              "still running; see " + RebootQuery.COMMAND_DIRECTORY + "/command and /output")
-          : new Verdict.Pass("it no longer runs");
+      String running =
+          "still running; see " + RebootQuery.COMMAND_DIRECTORY + "/command and /output";
+      return Verdict.of(
+          nodeQueries.ask(host, new CommandState(RebootHost.MILLIS)),
+          command ->
+              command.isRunning()
+                  ? new Verdict.NotYet(running)
+                  : new Verdict.Pass("it no longer runs"));
     }
   }
 
@@ -73,23 +74,26 @@ interface MachineGate extends Gate {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer = nodeQueries.ask(host, new CommandState(RebootHost.MILLIS));
-      if (!(answer instanceof Answer.Tree tree)) {
-        return Verdict.closed(answer);
-      }
-      String state = tree.data().getOrDefault(CommandState.STATE, CommandState.KILLED);
-      String output = tree.data().getOrDefault(CommandState.OUTPUT, "");
+      return Verdict.of(
+          nodeQueries.ask(host, new CommandState(RebootHost.MILLIS)), CommandSucceeded::evaluate);
+    }
+
+    private static Verdict evaluate(HostAnswer.Command command) {
+      String output = command.output();
       String last = output.isEmpty() ? "" : ": " + output.substring(output.lastIndexOf('\n') + 1);
       String end =
           output.isEmpty()
               ? ", without output"
               : "; " + RebootQuery.COMMAND_DIRECTORY + "/output ends with:\n" + output;
-      return switch (state) {
-        case "0" -> new Verdict.Pass("exit code 0" + last);
-        case CommandState.RUNNING -> new Verdict.NotYet("still running" + last);
-        case CommandState.KILLED -> new Verdict.Never("the command was killed" + end);
-        default -> new Verdict.Never("the command failed with exit code " + state + end);
-      };
+      Integer code = command.exitCode();
+      if (code == null) {
+        return command.isRunning()
+            ? new Verdict.NotYet("still running" + last)
+            : new Verdict.Never("the command was killed" + end);
+      }
+      return code == 0
+          ? new Verdict.Pass("exit code 0" + last)
+          : new Verdict.Never("the command failed with exit code " + code + end);
     }
   }
 
@@ -106,13 +110,13 @@ interface MachineGate extends Gate {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
+      List<String> paths = mounts.keySet().stream().sorted().toList();
+      return Verdict.of(
+          nodeQueries.ask(host, new NodeQuery.DiskUsage(paths, RebootHost.MILLIS)), this::evaluate);
+    }
+
+    private Verdict evaluate(Answer.Disks disks) {
       Map<String, String> missing = new TreeMap<>(mounts);
-      Answer answer =
-          nodeQueries.ask(
-              host, new NodeQuery.DiskUsage(List.copyOf(missing.keySet()), RebootHost.MILLIS));
-      if (!(answer instanceof Answer.Disks disks)) {
-        return Verdict.closed(answer);
-      }
       List<String> problems = new ArrayList<>();
       for (Answer.Disk disk : disks.disks()) {
         if (disk.mountPoint().equals(mounts.get(disk.directory()))) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.command.reboot.MachineGate.CommandSucceeded;
@@ -61,12 +62,10 @@ record MachineReboot(
 
   private void runCommand(String command) {
     context.cancellation().throwIfCancelled();
-    Answer started =
-        host.session()
-            .ask(new RebootQuery.StartCommand(host.record().attempt(), command, RebootHost.MILLIS));
-    if (!(started instanceof Answer.Text remark)) {
-      throw host.refuse("the command was not started", started);
-    }
+    Answer.Text remark =
+        host.ask(
+            new RebootQuery.StartCommand(host.record().attempt(), command, RebootHost.MILLIS),
+            "the command was not started");
     if (!remark.text().isEmpty()) {
       host.note(remark.text());
     }
@@ -111,11 +110,13 @@ record MachineReboot(
     session.onLoss(expected -> {});
     session.recordOutcome("rebooted");
     try {
-      Answer answer = session.ask(new RebootQuery.Reboot(boot, RebootHost.MILLIS));
-      if (answer instanceof Answer.Failure
-          && session.ask(new RebootQuery.Boot(RebootHost.MILLIS)) instanceof Answer.Tree now
-          && STAYS_UP.contains(now.data().getOrDefault(RebootQuery.Boot.SYSTEM, ""))) {
-        throw host.refuse("not rebooted", answer);
+      QueryResult<Answer.Text> result =
+          session.ask(new RebootQuery.Reboot(boot, RebootHost.MILLIS));
+      if (!result.isAnswered()
+          && session
+              .ask(new RebootQuery.Boot(RebootHost.MILLIS))
+              .matches(now -> STAYS_UP.contains(now.system()))) {
+        throw host.refuse("not rebooted", result.why());
       }
     } catch (SessionException e) {
       context.report(new Event.HostActivity(host.name(), "the connection has ended: " + e.why()));

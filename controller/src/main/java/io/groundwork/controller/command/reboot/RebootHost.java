@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.Boot;
@@ -9,7 +10,6 @@ import io.groundwork.agent.query.RebootQuery.Needed;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.command.reboot.RebootRecord.Stage;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;
@@ -61,9 +61,9 @@ final class RebootHost {
 
   /** Reads them again, after a reboot. */
   void refresh() {
-    Map<String, String> state = ask(new Boot(MILLIS), "cannot read its boot id");
-    boot = state.getOrDefault(Boot.ID, "");
-    recordText = state.get(Boot.RECORD_TEXT);
+    HostAnswer.Boot state = ask(new Boot(MILLIS), "cannot read its boot id");
+    boot = state.id();
+    recordText = state.recordText();
     try {
       record = recordText == null ? null : RebootRecord.parse(recordText);
     } catch (IOException e) {
@@ -111,9 +111,7 @@ final class RebootHost {
   boolean runsEarlierCommand(RebootOptions options) {
     boolean isOwn = options.command() != null && isInRound();
     return !isOwn
-        && CommandState.RUNNING.equals(
-            ask(new CommandState(MILLIS), "cannot read the state of the last command")
-                .get(CommandState.STATE));
+        && ask(new CommandState(MILLIS), "cannot read the state of the last command").isRunning();
   }
 
   /** Checks whether the host has a record of this round. */
@@ -125,9 +123,9 @@ final class RebootHost {
 
   /** Returns why the system asks for a reboot; null if it does not. */
   @Nullable String rebootReason() {
-    Map<String, String> need =
+    HostAnswer.RebootNeed need =
         ask(new Needed(NEEDED_MILLIS), "cannot determine whether it needs a reboot");
-    String doubt = need.get(Needed.DOUBT);
+    String doubt = need.doubt();
     if (doubt != null) {
       context.report(
           Event.Finding.warning(
@@ -137,7 +135,7 @@ final class RebootHost {
               "a new kernel is noticed, but not a new C library or systemd",
               "Install the package yum-utils."));
     }
-    return need.get(Needed.REASON);
+    return need.reason();
   }
 
   /** Records that it is the host's turn. What an unfinished record knows stays valid. */
@@ -173,10 +171,7 @@ final class RebootHost {
   }
 
   private Map<String, String> mounts(List<String> directories) {
-    Answer answer = session().ask(new NodeQuery.DiskUsage(directories, MILLIS));
-    if (!(answer instanceof Answer.Disks disks)) {
-      throw refuse("cannot read its disks", answer);
-    }
+    Answer.Disks disks = ask(new NodeQuery.DiskUsage(directories, MILLIS), "cannot read its disks");
     Map<String, String> mounts = new TreeMap<>();
     disks.disks().forEach(disk -> mounts.put(disk.directory(), disk.mountPoint()));
     return mounts;
@@ -205,17 +200,13 @@ final class RebootHost {
     }
   }
 
-  private Map<String, String> ask(RebootQuery query, String failure) {
-    Answer answer = session().ask(query);
-    if (answer instanceof Answer.Tree tree) {
-      return tree.data();
-    }
-    throw refuse(failure, answer);
+  /** Returns the answer, or reports the failure and ends the run. */
+  <A extends Answer> A ask(NodeQuery<A> query, String failure) {
+    return session().ask(query).orThrow(why -> refuse(failure, why));
   }
 
-  /** Reports an answer that ends the run. */
-  RunAbortedException refuse(String what, Answer answer) {
-    return context.refuse(
-        name(), what, Verdict.closed(answer).why(), "Fix the cause, then run the command again.");
+  /** Reports a failure that ends the run. */
+  RunAbortedException refuse(String what, String why) {
+    return context.refuse(name(), what, why, "Fix the cause, then run the command again.");
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
@@ -156,17 +157,17 @@ record HostGoneCheck(
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       for (int port : ports) {
-        Answer answer =
+        QueryResult<Answer.Text> answer =
             nodeQueries.ask(asker, new NodeQuery.Connect(gone.address(), port, CONNECT_MILLIS));
         String place = IpAddresses.endpoint(gone.address(), port);
-        if (answer instanceof Answer.Text) {
+        if (answer.isAnswered()) {
           return new Verdict.Never(place + " accepts connections: the machine is still running");
         }
-        if (answer instanceof Answer.Failure failure && !isSilence(failure.reason())) {
+        if (!isSilence(answer.why())) {
           return new Verdict.Never(
-              failure.reason().contains("refused")
+              answer.why().contains("refused")
                   ? place + " refuses connections: a machine is running at this address"
-                  : "cannot determine whether it answers: " + failure.reason());
+                  : "cannot determine whether it answers: " + answer.why());
         }
       }
       return new Verdict.Pass(

@@ -2,8 +2,9 @@ package io.groundwork.controller.command.status;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.Suspect;
@@ -160,26 +161,22 @@ public final class ServiceStates {
   }
 
   private StatusLine describe(String component, Suspect service) {
-    Answer answer =
+    QueryResult<HostAnswer.UnitActivity> unit =
         context.sessionPool().ask(service.host(), new NodeQuery.UnitWork(service.unit(), MILLIS));
-    String text = service.unit() + " has no known state";
-    if (answer instanceof Answer.Tree tree) {
-      Map<String, String> seen = tree.data();
-      String active = seen.getOrDefault("active", "in an unknown state");
-      String sub = seen.getOrDefault("sub", active);
-      text = service.unit() + " is " + active + (sub.equals(active) ? "" : " (" + sub + ")");
-      String seconds = seen.get("seconds");
-      if ("not-found".equals(seen.get("load"))) {
-        text = service.unit() + " is not installed";
-      } else if (seconds != null) {
-        text += " for " + Format.age(Long.parseLong(seconds));
-      } else if (!seen.getOrDefault("pid", "0").equals("0")) {
-        text += ", but port " + service.port() + " is closed";
-      }
-    } else if (answer instanceof Answer.Failure failure) {
-      text = failure.reason();
-    }
+    String text = unit.mapOrElse(seen -> service.unit() + describe(seen, service), unit.why());
     return new StatusLine(component, service.host(), "away", Level.ERROR, text + lastRun(service));
+  }
+
+  private static String describe(HostAnswer.UnitActivity unit, Suspect service) {
+    if (!unit.isInstalled()) {
+      return " is not installed";
+    }
+    String text =
+        " is " + unit.active() + (unit.sub().equals(unit.active()) ? "" : " (" + unit.sub() + ")");
+    if (unit.downSeconds() != null) {
+      return text + " for " + Format.age(unit.downSeconds());
+    }
+    return unit.pid() == 0 ? text : text + ", but port " + service.port() + " is closed";
   }
 
   /** Returns the last run that changed the host, which may explain why a service is away. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.baseline;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -56,16 +57,12 @@ record ClocksAgree(List<String> hosts) implements Gate {
     for (String host : hosts) {
       long before = System.currentTimeMillis();
       long start = System.nanoTime();
-      Answer answer = nodeQueries.ask(host, new NodeQuery.Clock(MILLIS));
+      QueryResult<Answer.Numeric> time = nodeQueries.ask(host, new NodeQuery.Clock(MILLIS));
       long way = (System.nanoTime() - start) / 1_000_000;
-      if (!(answer instanceof Answer.Text text)) {
-        return Verdict.closed(answer);
+      if (!time.isAnswered()) {
+        return Verdict.closed(time);
       }
-      if (!text.text().matches("[0-9]{1,18}")) {
-        return new Verdict.NotYet(host + " did not return its time");
-      }
-      long there = Long.parseLong(text.text());
-      offsets.put(host, new Offset(there - before - way / 2, way / 2 + 1));
+      offsets.put(host, new Offset(time.answer().value() - before - way / 2, way / 2 + 1));
     }
     List<Long> sorted = new ArrayList<>(offsets.values().stream().map(Offset::millis).toList());
     sorted.sort(null);

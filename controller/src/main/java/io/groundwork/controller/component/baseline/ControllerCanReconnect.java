@@ -4,6 +4,7 @@ import io.groundwork.agent.guard.Confirmation;
 import io.groundwork.agent.guard.RevertTimer;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -46,18 +47,16 @@ record ControllerCanReconnect(String host, String guard) implements Gate {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer here = nodeQueries.ask(host, new NodeQuery.Guarded(guard, MILLIS));
-    if (here instanceof Answer.Text text && text.text().equals(Confirmation.NONE)) {
+    QueryResult<Answer.Text> here = nodeQueries.ask(host, new NodeQuery.Guarded(guard, MILLIS));
+    if (here.matches(state -> state.text().equals(Confirmation.NONE))) {
       return new Verdict.Pass("no change awaits confirmation");
     }
-    Answer fresh = nodeQueries.askOverNewConnection(host, new NodeQuery.Confirm(guard, MILLIS));
-    if (fresh instanceof Answer.Text) {
+    QueryResult<Answer.Text> fresh =
+        nodeQueries.askOverNewConnection(host, new NodeQuery.Confirm(guard, MILLIS));
+    if (fresh.isAnswered()) {
       return new Verdict.Pass("confirmed over a new connection");
     }
-    if (!(fresh instanceof Answer.Failure failure)) {
-      return Verdict.closed(fresh);
-    }
-    if (failure.reason().equals(Confirmation.REVERTED)) {
+    if (fresh.why().equals(Confirmation.REVERTED)) {
       return new Verdict.Never(
           "no new connection succeeded within "
               + RevertTimer.SECONDS
@@ -71,6 +70,6 @@ record ControllerCanReconnect(String host, String guard) implements Gate {
             + " is not confirmed, and the node reverts it "
             + RevertTimer.SECONDS
             + " s after it was made; no new connection succeeds: "
-            + failure.reason());
+            + fresh.why());
   }
 }

@@ -34,14 +34,13 @@ record FormerBrokerValues(PlanContext planContext, Brokers brokers) {
             .toList();
     List<Integer> running =
         pending.stream().filter(broker -> broker.process().isListening()).map(Broker::id).toList();
+    KafkaQuery.Settings query = new KafkaQuery.Settings(brokers.servers(), false, running, MILLIS);
     Map<Integer, List<Setting>> reported =
-        !running.isEmpty()
-                && nodeQueries.ask(
-                        brokers.queryHost(),
-                        new KafkaQuery.Settings(brokers.servers(), false, running, MILLIS))
-                    instanceof Answer.Settings settings
-            ? settings.byNode()
-            : Map.of();
+        running.isEmpty()
+            ? Map.of()
+            : nodeQueries
+                .ask(brokers.queryHost(), query)
+                .mapOrElse(Answer.Settings::byNode, Map.of());
     pending.forEach(
         broker -> check(broker, reported.getOrDefault(broker.id(), List.of()), findings));
   }

@@ -5,11 +5,11 @@ import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.agent.query.Answer.Setting.Source;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MemberLogin;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.PropertyOverrides.OverridingValue;
 import io.groundwork.controller.component.kafka.broker.BrokerService;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -90,17 +90,17 @@ final class ValuesInForce {
     if (running.isEmpty() || areControllersMute(nodeQueries)) {
       return;
     }
-    Answer answer = ask(running, nodeQueries);
-    if (!(answer instanceof Answer.Settings settings)) {
-      findings.add(LiveChecks.noAnswer(null, SUBJECT, Verdict.closed(answer).why()));
+    QueryResult<Answer.Settings> settings = ask(running, nodeQueries);
+    if (!settings.isAnswered()) {
+      findings.add(LiveChecks.noAnswer(null, SUBJECT, settings.why()));
       return;
     }
     for (Member member : running) {
-      List<Setting> reported = settings.byNode().get(member.id());
+      List<Setting> reported = settings.answer().byNode().get(member.id());
       if (reported == null) {
         findings.add(
             MissingAnswer.finding(
-                member.host().name(), SUBJECT, settings.failures().get(member.id())));
+                member.host().name(), SUBJECT, settings.answer().failures().get(member.id())));
       } else {
         PropertyOverrides.find(member.wanted(), reported)
             .forEach(value -> findings.add(finding(member, value)));
@@ -112,14 +112,12 @@ final class ValuesInForce {
   private boolean areControllersMute(NodeQueries nodeQueries) {
     return component.equals(Controllers.NAME)
         && Controllers.of(planContext).orElseThrow().isStatic()
-        && nodeQueries.ask(
-                brokers.queryHost(), new KafkaQuery.ClusterSettings(brokers.servers(), MILLIS))
-            instanceof Answer.Tree features
-        && Integer.parseInt(features.data().getOrDefault(KafkaFeatures.METADATA, "0"))
-            < KafkaFeatures.CONTROLLERS_ANSWER;
+        && nodeQueries
+            .ask(brokers.queryHost(), new KafkaQuery.ClusterSettings(brokers.servers(), MILLIS))
+            .matches(all -> all.level(KafkaFeatures.METADATA) < KafkaFeatures.CONTROLLERS_ANSWER);
   }
 
-  private Answer ask(List<Member> running, NodeQueries nodeQueries) {
+  private QueryResult<Answer.Settings> ask(List<Member> running, NodeQueries nodeQueries) {
     List<Integer> ids = running.stream().map(Member::id).toList();
     if (component.equals(Broker.NAME)) {
       return nodeQueries.ask(

@@ -5,9 +5,7 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.query.ConnectorState;
-import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -145,12 +143,10 @@ record ConnectOwnership(PlanContext planContext) {
 
   private static Map<String, MirrorRecord> records(
       String selected, Brokers brokers, NodeQueries nodeQueries) throws IOException {
-    NodeQuery.ReadOnly query =
+    MirrorQuery.ReadTarget query =
         new MirrorQuery.ReadTarget(
             ClusterLogin.ofMember(brokers.servers()), selection(selected), MILLIS);
-    return MirrorAnswer.require(
-            nodeQueries.ask(brokers.queryHost(), query), MirrorAnswer.Target.class)
-        .mirrors();
+    return nodeQueries.ask(brokers.queryHost(), query).orThrow().mirrors();
   }
 
   private static MirrorSelection selection(String mirror) {

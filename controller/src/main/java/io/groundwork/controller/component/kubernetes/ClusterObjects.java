@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -133,8 +134,8 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   /** Tells a service of Groundwork from another one with the same name. */
   private boolean wasApplied(String component) {
     String directory = KubernetesCluster.manifests();
-    return ask(new NodeQuery.Names(List.of(directory), MILLIS)) instanceof Answer.Tree tree
-        && tree.data().getOrDefault(directory, "").lines().anyMatch((component + ".yaml")::equals);
+    return ask(new NodeQuery.Names(List.of(directory), MILLIS))
+        .matches(listings -> listings.names(directory).contains(component + ".yaml"));
   }
 
   /** Returns these columns of the objects of a kind, in all namespaces. */
@@ -145,31 +146,31 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   /** Does the same; empty if the API server does not answer. */
   Optional<List<List<String>>> answeredRows(String kind, List<String> columns) {
     return ask(new KubernetesQuery.Objects(kind, "", "", columns, MILLIS))
-            instanceof Answer.Text text
-        ? Optional.of(
-            text.text()
-                .lines()
-                .map(line -> List.of(line.split("\t", -1)))
-                .filter(row -> row.size() == columns.size())
-                .toList())
-        : Optional.empty();
+        .map(
+            text ->
+                text.text()
+                    .lines()
+                    .map(line -> List.of(line.split("\t", -1)))
+                    .filter(row -> row.size() == columns.size())
+                    .toList())
+        .optional();
   }
 
-  private String text(NodeQuery.ReadOnly query) {
-    return ask(query) instanceof Answer.Text text ? text.text() : "";
+  private String text(NodeQuery.ReadOnly<Answer.Text> query) {
+    return ask(query).mapOrElse(Answer.Text::text, "");
   }
 
   static boolean hasApiServer(Facts facts) {
     return facts.listeners().stream().anyMatch(each -> each.process().equals("kube-apiserver"));
   }
 
-  private Answer ask(NodeQuery.ReadOnly query) {
+  private <A extends Answer> QueryResult<A> ask(NodeQuery.ReadOnly<A> query) {
     return WorkloadPhases.controlPlane(planContext)
         .filter(
             host ->
                 nodeQueries instanceof WorkloadEdits.AfterStart
                     || hasApiServer(planContext.facts(host)))
         .map(host -> nodeQueries.ask(host.name(), query))
-        .orElseGet(() -> new Answer.Failure("no API server runs", false));
+        .orElseGet(() -> new QueryResult.NotYet<>("no API server runs"));
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import java.util.Comparator;
@@ -25,7 +26,7 @@ public record PodAddress(String name, int ordinal, String address, String node) 
       String controlPlane,
       StatefulService service,
       Function<List<PodAddress>, Verdict> check) {
-    Answer answer =
+    QueryResult<Answer.Text> list =
         nodeQueries.ask(
             controlPlane,
             new KubernetesQuery.Objects(
@@ -34,11 +35,12 @@ public record PodAddress(String name, int ordinal, String address, String node) 
                 StatefulService.selector(service.name()),
                 COLUMNS,
                 WorkloadReady.MILLIS));
-    if (!(answer instanceof Answer.Text list)) {
-      return Verdict.closed(answer);
+    if (!list.isAnswered()) {
+      return Verdict.closed(list);
     }
     List<PodAddress> pods =
-        list.text()
+        list.answer()
+            .text()
             .lines()
             .map(line -> line.split("\t", -1))
             .filter(cells -> cells.length == COLUMNS.size() && !cells[2].isEmpty())

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.diagnosis.FailureCause;
@@ -54,12 +55,12 @@ final class PodProblems {
 
   /** Returns the verdict with the problem of each pod, after a summary. */
   Verdict explain(String summary) {
-    Answer answer = list("pods", gate.selector(), PodState.COLUMNS);
-    if (!(answer instanceof Answer.Text list)) {
-      return new Verdict.NotYet(summary + "; " + Verdict.closed(answer).why());
+    QueryResult<Answer.Text> list = list("pods", gate.selector(), PodState.COLUMNS);
+    if (!list.isAnswered()) {
+      return new Verdict.NotYet(summary + "; " + list.why());
     }
     Map<PodProblem, List<String>> problems = new LinkedHashMap<>();
-    for (PodState pod : PodState.parse(list.text())) {
+    for (PodState pod : PodState.parse(list.answer().text())) {
       if (!pod.isReady()) {
         problems.computeIfAbsent(problem(pod), each -> new ArrayList<>()).add(pod.name());
       }
@@ -71,7 +72,7 @@ final class PodProblems {
         : new Verdict.NotYet(text.toString());
   }
 
-  private Answer list(String kind, String selector, List<String> columns) {
+  private QueryResult<Answer.Text> list(String kind, String selector, List<String> columns) {
     return nodeQueries.ask(
         gate.controlPlane(),
         new KubernetesQuery.Objects(
@@ -100,14 +101,15 @@ final class PodProblems {
   }
 
   private boolean hasWaitedForNode(PodState pod) {
-    Answer answer = nodeQueries.ask(gate.controlPlane(), new NodeQuery.Clock(WorkloadReady.MILLIS));
-    if (!(answer instanceof Answer.Text now)) {
+    QueryResult<Answer.Numeric> now =
+        nodeQueries.ask(gate.controlPlane(), new NodeQuery.Clock(WorkloadReady.MILLIS));
+    if (!now.isAnswered()) {
       return false;
     }
     try {
-      Instant time = Instant.ofEpochMilli(Long.parseLong(now.text()));
+      Instant time = Instant.ofEpochMilli(now.answer().value());
       return Duration.between(Instant.parse(pod.created()), time).compareTo(SCHEDULING) > 0;
-    } catch (DateTimeParseException | NumberFormatException e) {
+    } catch (DateTimeParseException e) {
       return false; // Then the timeout of the gate decides.
     }
   }
@@ -154,20 +156,18 @@ final class PodProblems {
   /** Returns the pod's last warning that contains a text; empty if there is none. */
   private String lastWarning(PodState pod, String containing) {
     List<String> columns = List.of(".involvedObject.name", ".type", ".lastTimestamp", ".message");
-    return list("events", "", columns) instanceof Answer.Text events
-        ? events
-            .text()
-            .lines()
-            .map(line -> line.split("\t", columns.size()))
-            .filter(cells -> cells.length == columns.size())
-            .filter(cells -> cells[0].equals(pod.name()) && cells[1].equals("Warning"))
-            // Older events are those of a former pod of this name.
-            .filter(cells -> cells[2].compareTo(pod.created()) >= 0)
-            .filter(cells -> cells[3].contains(containing))
-            .max(Comparator.comparing(cells -> cells[2]))
-            .map(cells -> cells[3])
-            .orElse("")
-        : "";
+    return list("events", "", columns)
+        .mapOrElse(Answer.Text::text, "")
+        .lines()
+        .map(line -> line.split("\t", columns.size()))
+        .filter(cells -> cells.length == columns.size())
+        .filter(cells -> cells[0].equals(pod.name()) && cells[1].equals("Warning"))
+        // Older events are those of a former pod of this name.
+        .filter(cells -> cells[2].compareTo(pod.created()) >= 0)
+        .filter(cells -> cells[3].contains(containing))
+        .max(Comparator.comparing(cells -> cells[2]))
+        .map(cells -> cells[3])
+        .orElse("");
   }
 
   /**

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
@@ -29,11 +30,12 @@ record WorkloadEdits(PlanContext planContext, String component) implements Defer
     }
 
     @Override
-    public Answer ask(String host, NodeQuery.ReadOnly query) {
-      Answer answer = nodeQueries.ask(host, query);
+    public Answer send(String host, NodeQuery.ReadOnly<?> query) {
+      Answer answer = nodeQueries.send(host, query);
+      QueryResult<?> result = QueryResult.of(query, answer);
       // A single object may be missing, but a list always exists.
-      if (query instanceof KubernetesQuery.Objects && answer instanceof Answer.Failure failed) {
-        failure = failed.reason();
+      if (query instanceof KubernetesQuery.Objects && !result.isAnswered()) {
+        failure = result.why();
       }
       return answer;
     }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -69,20 +68,18 @@ public record WorkloadReady(
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer =
+    return Verdict.of(
         nodeQueries.ask(
-            controlPlane, new KubernetesQuery.Objects(kind, namespace, "", COLUMNS, MILLIS));
-    if (!(answer instanceof Answer.Text list)) {
-      return Verdict.closed(answer);
-    }
-    return list.text()
-        .lines()
-        // Numbers that are 0 are missing, and an answer ends with its last character.
-        .map(line -> (line + "\t".repeat(COLUMNS.size())).split("\t", -1))
-        .filter(cells -> cells[0].equals(workload))
-        .findFirst()
-        .map(cells -> evaluate(cells, nodeQueries))
-        .orElseGet(() -> new Verdict.NotYet(workload + " does not exist yet"));
+            controlPlane, new KubernetesQuery.Objects(kind, namespace, "", COLUMNS, MILLIS)),
+        list ->
+            list.text()
+                .lines()
+                // Numbers that are 0 are missing, and an answer ends with its last character.
+                .map(line -> (line + "\t".repeat(COLUMNS.size())).split("\t", -1))
+                .filter(cells -> cells[0].equals(workload))
+                .findFirst()
+                .map(cells -> evaluate(cells, nodeQueries))
+                .orElseGet(() -> new Verdict.NotYet(workload + " does not exist yet")));
   }
 
   private Verdict evaluate(String[] cells, NodeQueries nodeQueries) {

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -32,14 +32,14 @@ record BrokersRegistered(
   }
 
   private Verdict evaluate(NodeQueries nodeQueries, Map<String, String> endpoints) {
-    Answer answer =
-        nodeQueries.ask(
-            controlPlane, new KafkaQuery.Registry(String.join(",", endpoints.values()), MILLIS));
-    if (!(answer instanceof Answer.Tree registry)) {
-      return Verdict.closed(answer);
-    }
+    KafkaQuery.Registry query =
+        new KafkaQuery.Registry(String.join(",", endpoints.values()), MILLIS);
+    return Verdict.of(nodeQueries.ask(controlPlane, query), found -> compare(found, endpoints));
+  }
+
+  private Verdict compare(ClusterAnswer.Registry registry, Map<String, String> endpoints) {
     for (Map.Entry<String, String> broker : endpoints.entrySet()) {
-      String present = registry.data().getOrDefault("broker/" + broker.getKey(), "");
+      String present = registry.brokers().getOrDefault(Integer.valueOf(broker.getKey()), "");
       if (!present.equals(broker.getValue())) {
         return new Verdict.NotYet(
             "broker "
@@ -49,8 +49,8 @@ record BrokersRegistered(
                     : " is registered at " + present + ", not at " + broker.getValue()));
       }
     }
-    String controller = registry.data().getOrDefault("controller", "");
-    if (isKraft && controller.isEmpty()) {
+    Integer controller = registry.controller();
+    if (isKraft && controller == null) {
       return new Verdict.NotYet("there is no active controller");
     }
     return new Verdict.Pass(

@@ -53,13 +53,12 @@ record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int first
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     String selector = StatefulService.selector(service.name());
-    Answer answer =
-        nodeQueries.ask(
-            controlPlane(),
-            new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS));
-    if (!(answer instanceof Answer.Text pods)) {
-      return Verdict.closed(answer);
-    }
+    KubernetesQuery.Objects query =
+        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS);
+    return Verdict.of(nodeQueries.ask(controlPlane(), query), pods -> check(pods, nodeQueries));
+  }
+
+  private Verdict check(Answer.Text pods, NodeQueries nodeQueries) {
     Pattern own =
         Pattern.compile(".*-([0-9]{1,6})\t" + Pattern.quote(KubernetesCluster.nodeName(node)));
     List<Integer> ids =
@@ -84,19 +83,13 @@ record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int first
             .filter(id -> !ids.contains(id))
             .mapToObj(id -> IpAddresses.endpoint(controlPlaneHost.address(), firstNodePort + id))
             .collect(Collectors.joining(","));
-    Answer answer =
-        nodeQueries.ask(
-            controlPlane(),
-            new KafkaQuery.Partitions(
-                MetadataSource.ofBrokers(others),
-                new BrokerSet(ids, false),
-                List.of(),
-                false,
-                0,
-                MILLIS));
-    if (!(answer instanceof Answer.Partitions partitions)) {
-      return Verdict.closed(answer);
-    }
+    MetadataSource source = MetadataSource.ofBrokers(others);
+    KafkaQuery.Partitions query =
+        new KafkaQuery.Partitions(source, new BrokerSet(ids, false), List.of(), false, 0, MILLIS);
+    return Verdict.of(nodeQueries.ask(controlPlane(), query), OtherPodsInSync::evaluate);
+  }
+
+  private static Verdict evaluate(Answer.Partitions partitions) {
     PartitionStatus state = new PartitionStatus(partitions, true);
     Predicate<PartitionHealth> late = health -> !health.isRemainderInSync();
     if (state.count(late) > 0) {

@@ -1,7 +1,8 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -36,12 +37,13 @@ record VolumeDirectories(Map<String, List<String>> paths) implements Gate {
   public Verdict check(NodeQueries nodeQueries) {
     int count = 0;
     for (Map.Entry<String, List<String>> host : paths.entrySet()) {
-      Answer answer = nodeQueries.ask(host.getKey(), new NodeQuery.Names(host.getValue(), MILLIS));
-      if (!(answer instanceof Answer.Tree found)) {
-        return Verdict.closed(answer);
+      QueryResult<HostAnswer.Listings> found =
+          nodeQueries.ask(host.getKey(), new NodeQuery.Names(host.getValue(), MILLIS));
+      if (!found.isAnswered()) {
+        return Verdict.closed(found);
       }
       for (String path : host.getValue()) {
-        if (!found.data().containsKey(path)) {
+        if (!found.answer().byDirectory().containsKey(path)) {
           return new Verdict.NotYet(path + " is missing on " + host.getKey());
         }
         count++;

@@ -34,13 +34,12 @@ record OtherMembersServe(String controlPlane, StatefulService service, Host node
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     String selector = StatefulService.selector(service.name());
-    Answer answer =
-        nodeQueries.ask(
-            controlPlane,
-            new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS));
-    if (!(answer instanceof Answer.Text table)) {
-      return Verdict.closed(answer);
-    }
+    KubernetesQuery.Objects query =
+        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS);
+    return Verdict.of(nodeQueries.ask(controlPlane, query), table -> check(table, nodeQueries));
+  }
+
+  private Verdict check(Answer.Text table, NodeQueries nodeQueries) {
     List<String[]> pods =
         table.text().lines().map(line -> (line + "\t\t").split("\t", -1)).toList();
     List<String[]> others =

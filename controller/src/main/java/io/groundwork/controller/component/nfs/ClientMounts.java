@@ -1,13 +1,12 @@
 package io.groundwork.controller.component.nfs;
 
 import io.groundwork.agent.facts.Facts.Mount;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NfsMountStates;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.inventory.Host;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +39,7 @@ final class ClientMounts {
     // In parallel, because a server that is down makes every one of its clients wait.
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      Map<Host, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
+      Map<Host, CompletableFuture<QueryResult<NfsMountStates>>> answers = new LinkedHashMap<>();
       queries.forEach(
           (host, query) ->
               answers.put(
@@ -69,15 +68,16 @@ final class ClientMounts {
     return sources;
   }
 
-  private static void report(HostCheck check, Map<String, String> sources, Answer answer) {
-    if (!(answer instanceof NfsMountStates states)) {
+  private static void report(
+      HostCheck check, Map<String, String> sources, QueryResult<NfsMountStates> answer) {
+    if (!answer.isAnswered()) {
       check.error(
           "the NFS mounts could not be checked",
-          Verdict.closed(answer).why(),
+          answer.why(),
           "Check whether the host is overloaded, then run 'groundwork verify'.");
       return;
     }
-    for (NfsMountStates.Mount mount : states.mounts()) {
+    for (NfsMountStates.Mount mount : answer.answer().mounts()) {
       String what = sources.get(mount.path()) + " on " + mount.path();
       switch (mount.state()) {
         case WORKING -> {

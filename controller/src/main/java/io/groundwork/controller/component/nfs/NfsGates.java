@@ -1,7 +1,9 @@
 package io.groundwork.controller.component.nfs;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
@@ -16,7 +18,6 @@ import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -79,11 +80,11 @@ final class NfsGates {
       List<RequiredPort> ports =
           NfsVersions.serverPorts(server).stream().filter(p -> p.protocol().equals("tcp")).toList();
       for (RequiredPort port : ports) {
-        Answer answer =
+        QueryResult<Answer.Text> result =
             nodeQueries.ask(
                 client.name(), new NodeQuery.Connect(server.address(), port.first(), MILLIS));
-        if (!(answer instanceof Answer.Text)) {
-          Verdict closed = Verdict.closed(answer);
+        if (!result.isAnswered()) {
+          Verdict closed = Verdict.closed(result);
           return port.first() == NfsVersions.LOCKD
               ? new Verdict.NotYet(
                   closed.why()
@@ -168,25 +169,27 @@ final class NfsGates {
 
     @Override
     public Verdict attempt(NodeTrials nodeTrials) {
-      Answer answer =
+      return Verdict.of(
           nodeTrials.attempt(
               client.name(),
               new NodeQuery.NfsRoundTrip(
-                  server.address(), path, version, uid, gid, squash.writable(), MILLIS));
-      return answer instanceof Answer.Tree tree ? evaluate(tree.data()) : Verdict.closed(answer);
+                  server.address(), path, version, uid, gid, squash.writable(), MILLIS)),
+          this::evaluate);
     }
 
-    private Verdict evaluate(Map<String, String> found) {
-      String over = "over " + found.getOrDefault("type", "nfs");
+    private Verdict evaluate(HostAnswer.NfsAccess found) {
+      String over = "over " + found.type();
       if (!squash.writable()) {
         return new Verdict.Pass("mounted and listed " + over + "; read-only");
       }
-      String root = found.getOrDefault("root", "not tested");
-      String user = found.getOrDefault("user", "not tested");
-      String why = squash.contradiction(root, user, uid);
+      String why = squash.contradiction(found.root(), found.user(), uid);
       return why.isEmpty()
           ? new Verdict.Pass(
-              over + ": " + describe("root", root) + "; " + describe("uid " + uid, user))
+              over
+                  + ": "
+                  + describe("root", found.root())
+                  + "; "
+                  + describe("uid " + uid, found.user()))
           : new Verdict.NotYet(why);
     }
 

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.playbook;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -33,11 +33,11 @@ record UnitRunning(String host, String unit) implements Gate {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer = nodeQueries.ask(host, new NodeQuery.UnitWork(unit, MILLIS));
-    if (!(answer instanceof Answer.Tree state)) {
-      return Verdict.closed(answer);
-    }
-    String seen = state.data().get("active") + " (" + state.data().get("sub") + ")";
+    return Verdict.of(nodeQueries.ask(host, new NodeQuery.UnitWork(unit, MILLIS)), this::evaluate);
+  }
+
+  private Verdict evaluate(HostAnswer.UnitActivity state) {
+    String seen = state.active() + " (" + state.sub() + ")";
     return seen.startsWith("active ")
         ? new Verdict.Pass(seen)
         : new Verdict.NotYet(unit + " is " + seen);

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.pulsar.PulsarPods.Pod;
@@ -42,13 +43,13 @@ record BookiesWritable(PulsarPods pods, Map<String, String> hosts) implements Pu
     List<String> readOnly = new ArrayList<>();
     for (Pod bookie : bookies) {
       String host = hosts.getOrDefault(bookie.node(), pods.controlPlane());
-      Answer answer =
+      QueryResult<Answer.Text> metric =
           nodeQueries.ask(
               host, new NodeQuery.Metric(bookie.address(), bookie.port(), STATUS, MILLIS));
-      if (!(answer instanceof Answer.Text metric)) {
-        return PulsarGate.closed(bookie.name(), answer);
+      if (!metric.isAnswered()) {
+        return PulsarGate.closed(bookie.name(), metric);
       }
-      String status = metric.text().replaceFirst("^\\w+(\\{.*})? +(-?[0-9]+).*", "$2");
+      String status = metric.answer().text().replaceFirst("^\\w+(\\{.*})? +(-?[0-9]+).*", "$2");
       if (status.equals("0")) {
         readOnly.add(bookie.name() + " on " + host);
       } else if (!status.equals("1")) {

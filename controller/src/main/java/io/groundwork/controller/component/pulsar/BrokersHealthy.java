@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -25,18 +26,18 @@ record BrokersHealthy(PulsarPods pods, boolean hasTls) implements PulsarGate, Tr
     if (!hasTls) {
       return pods.judge(nodeTrials, "broker", brokers -> ask(nodeTrials, brokers));
     }
-    Answer answer = pods.admin(nodeTrials, "brokers", "healthcheck");
-    return answer instanceof Answer.Text
-        ? new Verdict.Pass("a broker passes its health check, asked through the proxy")
-        : Verdict.closed(answer);
+    return Verdict.of(
+        pods.admin(nodeTrials, "brokers", "healthcheck"),
+        proof -> new Verdict.Pass("a broker passes its health check, asked through the proxy"));
   }
 
   private Verdict ask(NodeTrials nodeTrials, List<Pod> brokers) {
     for (Pod broker : brokers) {
       String url = "http://" + broker.address() + ":" + broker.port();
-      Answer answer = pods.admin(nodeTrials, "--admin-url", url, "brokers", "healthcheck");
-      if (!(answer instanceof Answer.Text)) {
-        return PulsarGate.closed(broker.name(), answer);
+      QueryResult<Answer.Text> result =
+          pods.admin(nodeTrials, "--admin-url", url, "brokers", "healthcheck");
+      if (!result.isAnswered()) {
+        return PulsarGate.closed(broker.name(), result);
       }
     }
     return new Verdict.Pass(

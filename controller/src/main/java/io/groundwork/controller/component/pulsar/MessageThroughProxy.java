@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -22,27 +23,29 @@ record MessageThroughProxy(PulsarPods pods) implements PulsarGate, TrialGate {
     String id = UUID.randomUUID().toString();
     String topic = "persistent://public/default/groundwork-check-" + id;
     // The brokers may not create topics on their own, or only such with partitions.
-    Answer created = pods.admin(nodeTrials, "topics", "create", topic);
-    if (!(created instanceof Answer.Text)) {
+    QueryResult<Answer.Text> created = pods.admin(nodeTrials, "topics", "create", topic);
+    if (!created.isAnswered()) {
       return PulsarGate.closed("no topic can be created in public/default", created);
     }
     Verdict verdict = sendAndRead(nodeTrials, topic, "message-" + id);
-    Answer deleted = pods.admin(nodeTrials, "topics", "delete", "--force", topic);
-    return verdict instanceof Verdict.Pass && !(deleted instanceof Answer.Text)
+    QueryResult<Answer.Text> deleted = pods.admin(nodeTrials, "topics", "delete", "--force", topic);
+    return verdict instanceof Verdict.Pass && !deleted.isAnswered()
         ? PulsarGate.closed(topic + " cannot be deleted", deleted)
         : verdict;
   }
 
   private Verdict sendAndRead(NodeTrials nodeTrials, String topic, String message) {
-    Answer sent = pods.client(nodeTrials, "produce", "--messages", message, topic);
-    if (!(sent instanceof Answer.Text)) {
+    QueryResult<Answer.Text> sent =
+        pods.client(nodeTrials, "produce", "--messages", message, topic);
+    if (!sent.isAnswered()) {
       return PulsarGate.closed("the message cannot be sent", sent);
     }
-    Answer read = pods.client(nodeTrials, "read", "--start-message-id", "earliest", topic);
-    if (!(read instanceof Answer.Text output)) {
+    QueryResult<Answer.Text> read =
+        pods.client(nodeTrials, "read", "--start-message-id", "earliest", topic);
+    if (!read.isAnswered()) {
       return PulsarGate.closed("the message cannot be read", read);
     }
-    return output.text().contains(message)
+    return read.answer().text().contains(message)
         ? new Verdict.Pass("sent and read with the token of admin")
         : new Verdict.NotYet("the message was sent, but the reader did not get it");
   }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.pulsar.PulsarPods.Pod;
@@ -35,21 +36,22 @@ record ProxiesAuthenticate(PulsarPods pods, Map<String, String> hosts) implement
 
   private Verdict ask(NodeQueries nodeQueries, List<Pod> proxies) {
     for (Pod proxy : proxies) {
-      Answer answer =
+      QueryResult<Answer.Numeric> result =
           nodeQueries.ask(
               hosts.getOrDefault(proxy.node(), pods.controlPlane()),
               new NodeQuery.HttpStatus(
                   proxy.address(), proxy.port(), "/admin/v2/clusters", MILLIS));
-      if (!(answer instanceof Answer.Text status)) {
-        return PulsarGate.closed(proxy.name(), answer);
+      if (!result.isAnswered()) {
+        return PulsarGate.closed(proxy.name(), result);
       }
-      if (status.text().equals("200")) {
+      long status = result.answer().value();
+      if (status == 200) {
         return new Verdict.Never(
             proxy.name()
                 + " lets anyone use the admin API; remove what switches the authentication off from pulsar.values, or from the image");
       }
-      if (!status.text().matches("40[13]")) {
-        return new Verdict.NotYet(proxy.name() + " answers with HTTP status " + status.text());
+      if (status != 401 && status != 403) {
+        return new Verdict.NotYet(proxy.name() + " answers with HTTP status " + status);
       }
     }
     return new Verdict.Pass(

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.pulsar;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
@@ -20,9 +20,8 @@ interface PulsarGate extends Gate {
   }
 
   /** Returns the verdict for a failure, which begins with what has failed. */
-  static Verdict closed(String what, Answer answer) {
-    Verdict verdict = Verdict.closed(answer);
-    String why = what + ": " + verdict.why();
-    return verdict instanceof Verdict.Never ? new Verdict.Never(why) : new Verdict.NotYet(why);
+  static Verdict closed(String what, QueryResult<?> result) {
+    String why = what + ": " + result.why();
+    return result.isFailed() ? new Verdict.Never(why) : new Verdict.NotYet(why);
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.Verdict;
@@ -56,15 +57,15 @@ record PulsarPods(String controlPlane, String namespace) {
             ".spec.nodeName",
             ".status.podIP",
             ".spec.containers[*].ports[?(@.name==\"" + port + "\")].containerPort");
-    Answer answer =
+    QueryResult<Answer.Text> table =
         nodeQueries.ask(
             controlPlane,
             new KubernetesQuery.Objects("pods", namespace, selector(service), columns, MILLIS));
-    if (!(answer instanceof Answer.Text table)) {
-      return Verdict.closed(answer);
+    if (!table.isAnswered()) {
+      return Verdict.closed(table);
     }
     List<Pod> pods = new ArrayList<>();
-    for (String line : table.text().lines().toList()) {
+    for (String line : table.answer().text().lines().toList()) {
       String[] cells = line.split("[\t ]", -1);
       if (cells.length < columns.size() || cells[2].isEmpty() || !cells[3].matches("[0-9]{1,5}")) {
         return new Verdict.NotYet(cells[0] + " has no address with a port called " + port);
@@ -88,16 +89,16 @@ record PulsarPods(String controlPlane, String namespace) {
   }
 
   /** Runs pulsar-admin, by default through the proxy and with the token of the administrator. */
-  Answer admin(NodeTrials nodeTrials, String... arguments) {
+  QueryResult<Answer.Text> admin(NodeTrials nodeTrials, String... arguments) {
     return run(nodeTrials, "bin/pulsar-admin", arguments);
   }
 
   /** Runs pulsar-client likewise. */
-  Answer client(NodeTrials nodeTrials, String... arguments) {
+  QueryResult<Answer.Text> client(NodeTrials nodeTrials, String... arguments) {
     return run(nodeTrials, "bin/pulsar-client", arguments);
   }
 
-  private Answer run(NodeTrials nodeTrials, String tool, String... arguments) {
+  private QueryResult<Answer.Text> run(NodeTrials nodeTrials, String tool, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -110,7 +111,7 @@ record PulsarPods(String controlPlane, String namespace) {
                 String.valueOf(TOOL_SECONDS),
                 tool));
     command.addAll(List.of(arguments));
-    Answer answer =
+    QueryResult<Answer.Text> answer =
         nodeTrials.attempt(
             controlPlane,
             new KubernetesQuery.Run(
@@ -119,9 +120,9 @@ record PulsarPods(String controlPlane, String namespace) {
                 name(TOOLSET),
                 command,
                 TOOL_SECONDS * 1000 + MILLIS));
-    return answer instanceof Answer.Failure failure
-        ? new Answer.Failure(error(failure.reason()), failure.permanent())
-        : answer;
+    return answer.isAnswered()
+        ? answer
+        : QueryResult.unanswered(error(answer.why()), answer.isFailed());
   }
 
   /** Returns the output of a tool without stack frames, times, threads and remarks at its start. */

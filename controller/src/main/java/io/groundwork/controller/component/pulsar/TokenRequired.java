@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -25,7 +26,7 @@ record TokenRequired(PulsarPods pods) implements PulsarGate, TrialGate {
 
   @Override
   public Verdict attempt(NodeTrials nodeTrials) {
-    Answer answer =
+    QueryResult<Answer.Text> result =
         pods.client(
             nodeTrials,
             "--auth-plugin",
@@ -36,13 +37,13 @@ record TokenRequired(PulsarPods pods) implements PulsarGate, TrialGate {
             "--messages",
             "check",
             TOPIC);
-    if (answer instanceof Answer.Text) {
+    if (result.isAnswered()) {
       return new Verdict.Never(
           "Pulsar accepts messages without a token; remove what switches the authentication off"
               + " from pulsar.values, or from the image");
     }
-    return REFUSAL.matcher(Verdict.closed(answer).why()).find()
+    return REFUSAL.matcher(result.why()).find()
         ? new Verdict.Pass("a client without a token is refused")
-        : PulsarGate.closed("a client without a token fails for another reason", answer);
+        : PulsarGate.closed("a client without a token fails for another reason", result);
   }
 }

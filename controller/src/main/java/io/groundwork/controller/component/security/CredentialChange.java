@@ -2,9 +2,10 @@ package io.groundwork.controller.component.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Difference;
@@ -113,7 +114,7 @@ final class CredentialChange {
   }
 
   /** Asks Kafka for its accounts, and lets it try these passwords. */
-  Answer ask(Map<String, String> passwords) {
+  QueryResult<ClusterAnswer.Accounts> ask(Map<String, String> passwords) {
     Planned planned = accounts.orElseThrow();
     KafkaAccounts resource = (KafkaAccounts) planned.resource();
     return nodeQueries.ask(
@@ -236,8 +237,9 @@ final class CredentialChange {
         });
     if (login == Login.PASSWORD) {
       // Kafka keeps the account of a connector that is not listed, but still exists.
-      if (!gone.isEmpty() && ask(Map.of()) instanceof Answer.Tree kafka) {
-        gone.removeIf(name -> kafka.data().containsKey(USER + name) && !hasGivenPassword(name));
+      ClusterAnswer.Accounts kafka = gone.isEmpty() ? null : ask(Map.of()).optional().orElse(null);
+      if (kafka != null) {
+        gone.removeIf(name -> kafka.states().containsKey(USER + name) && !hasGivenPassword(name));
       } else {
         // While Kafka is stopped that is unknown, and the next run counts those that it has
         // deleted.

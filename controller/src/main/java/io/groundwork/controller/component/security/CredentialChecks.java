@@ -1,8 +1,9 @@
 package io.groundwork.controller.component.security;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.UserSettings.Login;
@@ -133,17 +134,15 @@ final class CredentialChecks {
     String user = KafkaQuery.Accounts.USER;
     Set<String> removed = change.removed();
     List<String> missed =
-        !(change.ask(Map.of()) instanceof Answer.Tree kafka)
-            ? List.of()
-            : kafka.data().keySet().stream()
-                .filter(
-                    each ->
-                        each.startsWith(user + ConnectNames.ACCOUNT_PREFIX)
-                            || each.equals(user + ConnectNames.WORKERS_ACCOUNT))
-                .map(each -> each.substring(user.length()))
-                .filter(name -> !change.listed().containsKey(name) && !removed.contains(name))
-                .sorted()
-                .toList();
+        change.ask(Map.of()).map(ClusterAnswer.Accounts::states).orElse(Map.of()).keySet().stream()
+            .filter(
+                each ->
+                    each.startsWith(user + ConnectNames.ACCOUNT_PREFIX)
+                        || each.equals(user + ConnectNames.WORKERS_ACCOUNT))
+            .map(each -> each.substring(user.length()))
+            .filter(name -> !change.listed().containsKey(name) && !removed.contains(name))
+            .sorted()
+            .toList();
     if (!missed.isEmpty()) {
       warn(
           "security.renewal does not change the passwords of " + Format.shortList(missed),
@@ -195,7 +194,8 @@ final class CredentialChecks {
         String higher = String.valueOf(each.getValue() + (long) step);
         passwords.put(each.getKey(), credentials.password(each.getKey(), higher));
       }
-      if (!(change.ask(passwords) instanceof Answer.Tree kafka)) {
+      QueryResult<ClusterAnswer.Accounts> kafka = change.ask(passwords);
+      if (!kafka.isAnswered()) {
         refuse(
             "the present passwords of "
                 + Format.shortList(List.copyOf(listed.keySet()))
@@ -205,7 +205,7 @@ final class CredentialChecks {
         return;
       }
       for (String name : passwords.keySet()) {
-        if ("granted".equals(kafka.data().get(KafkaQuery.Accounts.USER + name))) {
+        if ("granted".equals(kafka.answer().states().get(KafkaQuery.Accounts.USER + name))) {
           int inForce = Objects.requireNonNull(listed.remove(name)) + step;
           refuse(
               name + " has the password of renewal " + inForce + ", and would get an earlier one",

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import java.util.HashMap;
 import java.util.List;
@@ -18,17 +18,14 @@ final class DynamicConfig {
 
   private DynamicConfig() {}
 
-  /** Queries these members for the list; returns a failure, or a tree for {@link #in}. */
-  static Answer ask(Ensemble ensemble, NodeQueries nodeQueries) {
+  /** Queries these members for the list, which is empty if they keep none. */
+  static QueryResult<String> ask(Ensemble ensemble, NodeQueries nodeQueries) {
     String endpoints =
         String.join(",", ensemble.reachable().stream().map(Member::endpoint).toList());
-    NodeQuery.ReadOnly query = new NodeQuery.ZkTree(endpoints, List.of(CONFIG), 0, MILLIS);
-    return nodeQueries.ask(ensemble.queryHost(), query);
-  }
-
-  /** Returns the list from an answer; empty if the members keep none. */
-  static String in(Answer answer) {
-    return answer instanceof Answer.Tree tree ? tree.data().getOrDefault(CONFIG, "") : "";
+    NodeQuery.ZkTree query = new NodeQuery.ZkTree(endpoints, List.of(CONFIG), 0, MILLIS);
+    return nodeQueries
+        .ask(ensemble.queryHost(), query)
+        .map(znodes -> znodes.byPath().getOrDefault(CONFIG, ""));
   }
 
   /**

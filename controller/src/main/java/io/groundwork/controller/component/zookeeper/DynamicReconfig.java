@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ServerList;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
@@ -176,13 +175,13 @@ record DynamicReconfig(PlanContext planContext, Ensemble ensemble) {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer = DynamicConfig.ask(ensemble, nodeQueries);
-      if (!(answer instanceof Answer.Tree)) {
-        return Verdict.closed(answer);
-      }
+      return Verdict.of(DynamicConfig.ask(ensemble, nodeQueries), this::compare);
+    }
+
+    private Verdict compare(String list) {
       String lines = String.join("\n", ensemble.members().stream().map(Member::line).toList());
       String wanted = ServerList.of(lines).format();
-      String now = ServerList.of(DynamicConfig.in(answer)).format();
+      String now = ServerList.of(list).format();
       return now.equals(wanted)
           ? new Verdict.Pass("the ensemble runs with " + now)
           : new Verdict.Never(

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.baseline.DataDisks;
@@ -64,19 +64,19 @@ record MemberData(List<String> directories, Map<String, List<String>> versions, 
     List<String> directories = directories(host);
     List<String> asked = new ArrayList<>(directories);
     asked.addAll(evidence(host));
-    if (!(nodeQueries.ask(host.name(), new NodeQuery.Names(asked, MILLIS))
-        instanceof Answer.Tree tree)) {
+    HostAnswer.Listings listings =
+        nodeQueries.ask(host.name(), new NodeQuery.Names(asked, MILLIS)).optional().orElse(null);
+    if (listings == null) {
       return null;
     }
     Map<String, List<String>> versions = new HashMap<>();
     for (String directory : directories) {
-      String names = tree.data().get(directory + VERSION);
+      List<String> names = listings.byDirectory().get(directory + VERSION);
       if (names != null) {
-        versions.put(directory, names.lines().toList());
+        versions.put(directory, names);
       }
     }
-    String own = tree.data().getOrDefault(directories.get(0), "");
-    return new MemberData(directories, versions, own.lines().anyMatch(ID::equals));
+    return new MemberData(directories, versions, listings.names(directories.get(0)).contains(ID));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -155,11 +154,10 @@ public record MemberRemoval(
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer = DynamicConfig.ask(rest, nodeQueries);
-      if (!(answer instanceof Answer.Tree)) {
-        return Verdict.closed(answer);
-      }
-      String list = DynamicConfig.in(answer);
+      return Verdict.of(DynamicConfig.ask(rest, nodeQueries), this::evaluate);
+    }
+
+    private Verdict evaluate(String list) {
       if (list.isEmpty()) {
         return new Verdict.Pass(
             "this version keeps no member list; the files of the others do not contain the member");

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import java.util.List;
 
@@ -15,19 +16,14 @@ public record SrvrReply(String mode, String zxid, String why) {
 
   /** Queries a member from its own machine. */
   static SrvrReply of(Member member, NodeQueries nodeQueries) {
-    List<Answer> answers =
+    List<QueryResult<Answer.Text>> answers =
         member.srvr().stream().map(query -> nodeQueries.ask(member.name(), query)).toList();
-    return of(
-        answers.stream().filter(Answer.Text.class::isInstance).findFirst().orElse(answers.get(0)));
+    return of(answers.stream().filter(QueryResult::isAnswered).findFirst().orElse(answers.get(0)));
   }
 
   /** Parses an answer to {@link io.groundwork.agent.query.NodeQuery.Srvr}. */
-  public static SrvrReply of(Answer answer) {
-    if (answer instanceof Answer.Text text) {
-      return parse(text.text());
-    }
-    String why = answer instanceof Answer.Failure failure ? failure.reason() : "no answer";
-    return new SrvrReply("", "", why);
+  public static SrvrReply of(QueryResult<Answer.Text> reply) {
+    return reply.isAnswered() ? parse(reply.answer().text()) : new SrvrReply("", "", reply.why());
   }
 
   public boolean isServing() {

@@ -72,7 +72,7 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
 
   /** Returns the member's id from the ensemble's own list, which clients can read from 3.5 on. */
   private Optional<Integer> known(NodeQueries nodeQueries) {
-    String list = DynamicConfig.in(DynamicConfig.ask(new Ensemble(others), nodeQueries));
+    String list = DynamicConfig.ask(new Ensemble(others), nodeQueries).orElse("");
     Map<String, Integer> ids = ServerLines.ids(list);
     return Optional.ofNullable(ids.get(host.address()));
   }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
@@ -234,12 +235,10 @@ final class ZooKeeperPhases {
     @Override
     public Verdict attempt(NodeTrials nodeTrials) {
       List<String> members = ensemble.reachable().stream().map(Member::endpoint).toList();
-      Answer answer =
+      QueryResult<Answer.Text> answer =
           nodeTrials.attempt(ensemble.queryHost(), new NodeQuery.ZkRoundTrip(members, MILLIS));
       boolean isProtected =
-          answer instanceof Answer.Failure failure
-              && failure.reason().contains("NoAuth")
-              && ensemble.members().get(0).settings().adopted();
+          answer.why().contains("NoAuth") && ensemble.members().get(0).settings().adopted();
       // The leader refuses a write by a transaction, which a majority has to acknowledge.
       return isProtected
           ? new Verdict.Pass("the leader has refused the write, as the ACL of the root demands")

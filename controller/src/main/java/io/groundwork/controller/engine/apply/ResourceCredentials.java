@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.apply;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Resource.NeedsCredentials;
 import io.groundwork.agent.resource.drift.Drift;
@@ -50,17 +51,17 @@ record ResourceCredentials(Map<String, String> values, @Nullable String error, D
     if (seen.error() == null && seen.drift().isEmpty()) {
       return NONE;
     }
-    Answer answer = sessionPool.change(needs.issuer(), needs.credentialsQuery());
-    if (answer instanceof Answer.Tree issued) {
-      return new ResourceCredentials(issued.data(), null, Drift.NONE);
+    QueryResult<ClusterAnswer.Credentials> issued =
+        sessionPool.change(needs.issuer(), needs.credentialsQuery());
+    if (issued.isAnswered()) {
+      return new ResourceCredentials(issued.answer().byName(), null, Drift.NONE);
     }
-    String why = answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer";
     String error =
         resource.id()
             + " could not be applied · "
             + needs.issuer()
             + " issued no credentials for it: "
-            + why
+            + issued.why()
             + " · Repair "
             + needs.issuer()
             + ", then run the command again.";

@@ -2,10 +2,10 @@ package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
@@ -77,16 +77,12 @@ public final class DataDiskUsage {
   }
 
   private static List<Usage> measure(NodeQueries nodeQueries, String host, Set<String> paths) {
-    Answer answer = nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), MILLIS));
-    return answer instanceof Answer.Disks disks
-        ? disks.disks().stream().map(disk -> usage(host, disk)).toList()
+    QueryResult<Answer.Disks> disks =
+        nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), MILLIS));
+    return disks.isAnswered()
+        ? disks.answer().disks().stream().map(disk -> usage(host, disk)).toList()
         : List.of(
-            new Usage(
-                host,
-                Level.ERROR,
-                0,
-                "the disks cannot be measured: " + Verdict.closed(answer).why(),
-                null));
+            new Usage(host, Level.ERROR, 0, "the disks cannot be measured: " + disks.why(), null));
   }
 
   static Usage usage(String host, Answer.Disk disk) {

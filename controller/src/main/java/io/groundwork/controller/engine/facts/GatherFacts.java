@@ -3,7 +3,6 @@ package io.groundwork.controller.engine.facts;
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.takeover.FormerMember;
@@ -11,7 +10,6 @@ import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
@@ -139,14 +137,12 @@ final class GatherFacts {
       return session.gatherFacts(paths.stream().distinct().toList());
     }
     targets.forEach(target -> paths.addAll(TakeoverChecks.evidence(target)));
-    Answer answer = session.ask(new FormerMembers.Query(targets, SEARCH_MILLIS));
-    if (!(answer instanceof FormerMembers found)) {
-      throw context.refuse(
-          host.name(),
-          "the members to take over cannot be determined",
-          Verdict.closed(answer).why(),
-          "Fix the cause, then run the command again.");
-    }
+    String what = "the members to take over cannot be determined";
+    String next = "Fix the cause, then run the command again.";
+    FormerMembers found =
+        session
+            .ask(new FormerMembers.Query(targets, SEARCH_MILLIS))
+            .orThrow(why -> context.refuse(host.name(), what, why, next));
     TakeoverFacts takeovers = new TakeoverFacts(found.members());
     return takeovers.of(session.gatherFacts(takeovers.evidence(paths)));
   }

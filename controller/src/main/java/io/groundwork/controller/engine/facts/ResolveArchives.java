@@ -3,6 +3,7 @@ package io.groundwork.controller.engine.facts;
 import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.archive.HostArchives.ReadingHost;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Findings;
@@ -203,24 +204,22 @@ final class ResolveArchives {
     }
 
     @Override
-    public <A extends Answer> A ask(DownloadQuery query, Class<A> type) {
+    public <A extends Answer> A ask(DownloadQuery<A> query) {
       String what = "reading " + check.source().name();
       context.report(new Event.HostActivity(check.host(), what));
-      Answer answer =
+      QueryResult<A> result =
           context.measure(
               check.host(),
               Kind.LOOK,
               "",
               what,
               () -> context.sessionPool().ask(check.host(), query));
-      if (!type.isInstance(answer)) {
+      if (!result.isAnswered()) {
         Findings findings = new Findings();
-        check.error(
-            findings,
-            answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
+        check.error(findings, result.why());
         context.stopAtError(findings.all());
       }
-      return type.cast(answer);
+      return result.answer();
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.gate;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.controller.component.Gate;
@@ -98,9 +97,10 @@ public record ClockCorrect(String host, List<String> others) implements Gate {
 
   /** Returns how far a host's clock is ahead of this machine's. */
   private static OptionalLong offset(String host, NodeQueries nodeQueries) {
-    Answer answer = nodeQueries.ask(host, new NodeQuery.Clock(MILLIS));
-    return answer instanceof Answer.Text time && time.text().matches("[0-9]{1,18}")
-        ? OptionalLong.of(Long.parseLong(time.text()) - System.currentTimeMillis())
-        : OptionalLong.empty();
+    return nodeQueries
+        .ask(host, new NodeQuery.Clock(MILLIS))
+        .mapOrElse(
+            time -> OptionalLong.of(time.value() - System.currentTimeMillis()),
+            OptionalLong.empty());
   }
 }

@@ -107,7 +107,7 @@ final class Diagnostics {
         error,
         symptoms.logText(),
         new PresentState(
-            query -> context.sessionPool().ask(host, query),
+            query -> context.sessionPool().send(host, query),
             symptoms.state(),
             request.paths(),
             requests.user(host, request.unit())));
@@ -129,14 +129,16 @@ final class Diagnostics {
    */
   String fullDisk(Gate.Suspect service) {
     List<String> directories = requests.directories(service);
-    if (directories.isEmpty()
-        || !(context
-                .sessionPool()
-                .ask(service.host(), new NodeQuery.DiskUsage(directories, DISK_MILLIS))
-            instanceof Answer.Disks disks)) {
+    if (directories.isEmpty()) {
       return "";
     }
-    return disks.disks().stream()
+    NodeQuery.DiskUsage query = new NodeQuery.DiskUsage(directories, DISK_MILLIS);
+    return context
+        .sessionPool()
+        .ask(service.host(), query)
+        .map(Answer.Disks::disks)
+        .orElse(List.of())
+        .stream()
         .filter(disk -> disk.used() > 0 && disk.free() < PathFileSystem.FULL)
         .map(
             disk ->

@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.gate;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
@@ -174,19 +175,19 @@ public final class GatePoller {
     /** The answers of queries that have not been sent yet. */
     private final Map<QueryKey, CompletableFuture<Answer>> next = new ConcurrentHashMap<>();
 
-    private record QueryKey(String host, NodeQuery.ReadOnly query) {}
+    private record QueryKey(String host, NodeQuery.ReadOnly<?> query) {}
 
     SharedQueries(NodeQueries nodeQueries) {
       this.nodeQueries = nodeQueries;
     }
 
     @Override
-    public Answer ask(String host, NodeQuery.ReadOnly query) {
+    public Answer send(String host, NodeQuery.ReadOnly<?> query) {
       QueryKey key = new QueryKey(host, query);
       CompletableFuture<Answer> own = new CompletableFuture<>();
       CompletableFuture<Answer> shared = next.putIfAbsent(key, own);
       try {
-        return shared == null ? send(key, own) : shared.get();
+        return shared == null ? sendShared(key, own) : shared.get();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return new Answer.Failure("the run was stopped", false);
@@ -197,11 +198,12 @@ public final class GatePoller {
 
     /** Queries over a new connection are not shared. */
     @Override
-    public Answer askOverNewConnection(String host, NodeQuery.Confirm query) {
+    public QueryResult<Answer.Text> askOverNewConnection(String host, NodeQuery.Confirm query) {
       return nodeQueries.askOverNewConnection(host, query);
     }
 
-    private Answer send(QueryKey key, CompletableFuture<Answer> own) throws InterruptedException {
+    private Answer sendShared(QueryKey key, CompletableFuture<Answer> own)
+        throws InterruptedException {
       Answer answer = new Answer.Failure("the query could not be sent", false);
       ReentrantLock lock = pending.computeIfAbsent(key, k -> new ReentrantLock());
       try {
@@ -209,7 +211,7 @@ public final class GatePoller {
         try {
           // Threads that ask from now on share the query after this one.
           next.remove(key);
-          answer = nodeQueries.ask(key.host(), key.query());
+          answer = nodeQueries.send(key.host(), key.query());
           return answer;
         } finally {
           lock.unlock();

@@ -1,14 +1,14 @@
 package io.groundwork.controller.engine.gate;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList;
@@ -49,10 +49,12 @@ final class KernelSettingOverrides {
       NodeQueries nodeQueries, String host, Map<String, String> settings) {
     Findings findings = new Findings();
     HostCheck check = new HostCheck(findings, host, CHECK);
-    Answer answer = nodeQueries.ask(host, new NodeQuery.SysctlOverrides(settings, MILLIS));
-    if (answer instanceof Answer.Tree overrides) {
+    QueryResult<HostAnswer.SysctlOverrides> overrides =
+        nodeQueries.ask(host, new NodeQuery.SysctlOverrides(settings, MILLIS));
+    if (overrides.isAnswered()) {
       overrides
-          .data()
+          .answer()
+          .byKey()
           .forEach(
               (key, other) ->
                   check.warning(
@@ -61,7 +63,7 @@ final class KernelSettingOverrides {
                       "Delete the line there, or give it the same value."));
     } else {
       check.warning(
-          "the files with kernel settings cannot be read: " + Verdict.closed(answer).why(),
+          "the files with kernel settings cannot be read: " + overrides.why(),
           "one of them may override a setting at the next boot",
           "Check /etc/sysctl.conf and /etc/sysctl.d.");
     }

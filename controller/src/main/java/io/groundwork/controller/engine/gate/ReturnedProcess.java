@@ -35,12 +35,16 @@ record ReturnedProcess(RunContext context) {
 
   private Optional<FormerProcess> find(String host, String unit) {
     List<TakeoverTarget> targets = targets(host, unit);
-    if (targets.isEmpty()
-        || !(context.sessionPool().ask(host, new FormerMembers.Query(targets, MILLIS))
-            instanceof FormerMembers found)) {
+    if (targets.isEmpty()) {
       return Optional.empty();
     }
-    return found.members().stream()
+    FormerMembers.Query query = new FormerMembers.Query(targets, MILLIS);
+    return context
+        .sessionPool()
+        .ask(host, query)
+        .map(FormerMembers::members)
+        .orElse(List.of())
+        .stream()
         .filter(
             member ->
                 member.stage() == FormerMember.Stage.BEGUN

@@ -1,7 +1,8 @@
 package io.groundwork.controller.engine.gate;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer.UnitActivity;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
@@ -9,7 +10,7 @@ import io.groundwork.controller.engine.Ticker;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.Format;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -46,7 +47,7 @@ final class ServiceStartProgress extends GateProgress {
   private final AtomicLong startSteps;
   private State state = new State(0, "", false);
   private long lastLook;
-  private ServiceState last = new ServiceState("", "", -1, -1, "");
+  private UnitActivity last = new UnitActivity(true, "", "", -1, null, null, "");
   private String progressText = "";
   private long processStart;
   private long steps;
@@ -55,32 +56,6 @@ final class ServiceStartProgress extends GateProgress {
 
   /** The number of gates that wait for the service. */
   int waitingGates;
-
-  /** The observed state of the unit; pid and bytes are -1 if unknown. */
-  private record ServiceState(String active, String sub, int pid, long bytes, String words) {
-
-    static ServiceState of(Map<String, String> data) {
-      return new ServiceState(
-          data.getOrDefault("active", ""),
-          data.getOrDefault("sub", ""),
-          (int) number(data.getOrDefault("pid", "")),
-          number(data.getOrDefault("bytes", "")),
-          data.getOrDefault("words", ""));
-    }
-
-    private static long number(String text) {
-      return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
-    }
-
-    /** Checks whether the unit is down and systemd will not restart it. */
-    boolean down() {
-      return active.equals("failed") || active.equals("inactive");
-    }
-
-    boolean waitsForRestart() {
-      return sub.equals("auto-restart");
-    }
-  }
 
   /**
    * @param failureRecurs checks whether the cause of the service's failure will recur at every
@@ -112,10 +87,11 @@ final class ServiceStartProgress extends GateProgress {
     long now = ticker.nanos();
     if (now - lastLook >= BETWEEN_LOOKS.toNanos()) {
       lastLook = now;
-      NodeQuery.ReadOnly query = new NodeQuery.UnitWork(service.unit(), MILLIS);
-      if (nodeQueries.ask(service.host(), query) instanceof Answer.Tree tree) {
+      QueryResult<UnitActivity> unit =
+          nodeQueries.ask(service.host(), new NodeQuery.UnitWork(service.unit(), MILLIS));
+      if (unit.isAnswered()) {
         long before = steps;
-        state = evaluate(ServiceState.of(tree.data()), nodeQueries, now);
+        state = evaluate(unit.answer(), nodeQueries, now);
         report(why, steps - before);
       }
     }
@@ -129,41 +105,44 @@ final class ServiceStartProgress extends GateProgress {
     }
   }
 
-  private State evaluate(ServiceState serviceState, NodeQueries nodeQueries, long now) {
-    downs = serviceState.down() ? downs + 1 : 0;
-    boolean ended = ended(serviceState);
+  private State evaluate(UnitActivity unit, NodeQueries nodeQueries, long now) {
+    boolean isDown = unit.active().equals("failed") || unit.active().equals("inactive");
+    downs = isDown ? downs + 1 : 0;
+    boolean ended = ended(unit);
     ends += ended ? 1 : 0;
     // A unit may be down for a moment between a failure and its restart.
     if (downs > 1) {
-      return never("is in state " + serviceState.active() + ", and systemd does not restart it");
+      return never("is in state " + unit.active() + ", and systemd does not restart it");
     } else if (ended && failureRecurs.test(service)) {
       return never("ended for a reason that will recur at every start");
     }
-    boolean other = serviceState.pid() != last.pid();
+    boolean other = unit.pid() != last.pid();
     processStart = other ? now : processStart;
     String text = "";
-    if (serviceState.pid() > 0 && !start.isComplete(nodeQueries)) {
-      text = follow(serviceState, other || now - processStart < YOUNG.toNanos());
+    if (unit.pid() > 0 && !start.isComplete(nodeQueries)) {
+      text = follow(unit, other || now - processStart < YOUNG.toNanos());
     }
-    last = serviceState;
+    last = unit;
     return new State(steps, text, false);
   }
 
-  private boolean ended(ServiceState serviceState) {
-    return last.pid() > 0 ? serviceState.pid() != last.pid() : serviceState.waitsForRestart();
+  private boolean ended(UnitActivity unit) {
+    return last.pid() > 0 ? unit.pid() != last.pid() : unit.sub().equals("auto-restart");
   }
 
-  private String follow(ServiceState serviceState, boolean young) {
-    String now = start.describeProgress(serviceState.words());
-    boolean moved =
-        serviceState.bytes() - last.bytes() >= MIN_PROGRESS_BYTES || !now.equals(progressText);
+  private String follow(UnitActivity unit, boolean young) {
+    String now = start.describeProgress(unit.journal());
+    boolean moved = bytes(unit) - bytes(last) >= MIN_PROGRESS_BYTES || !now.equals(progressText);
     progressText = now;
     steps += moved && !young && ends < MOST_ENDS ? 1 : 0;
     String bytes =
-        steps > 0 && serviceState.bytes() > 0
-            ? Format.bytes(serviceState.bytes()) + " read and written so far"
-            : "";
+        steps > 0 && bytes(unit) > 0 ? Format.bytes(bytes(unit)) + " read and written so far" : "";
     return join(progressText, bytes);
+  }
+
+  /** Returns the bytes that the process has read and written; -1 if they are unknown. */
+  private static long bytes(UnitActivity unit) {
+    return Objects.requireNonNullElse(unit.bytes(), -1L);
   }
 
   private State never(String what) {

@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -148,10 +147,7 @@ final class UnlistedHosts {
                 .distinct()
                 .map(port -> new NodeQuery.Connect(address, port, CONNECT_MILLIS))
                 .map(query -> context.sessionPool().ask(asker.name(), query))
-                .anyMatch(
-                    answer ->
-                        !(answer instanceof Answer.Failure failure)
-                            || failure.reason().contains("refused")));
+                .anyMatch(answer -> answer.isAnswered() || answer.why().contains("refused")));
   }
 
   /** Returns a host that was reached, and a member if possible: firewalls let members in. */

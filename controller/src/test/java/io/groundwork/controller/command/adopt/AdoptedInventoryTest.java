@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.Setting;
-import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.FormerProcessBuilder;
@@ -178,7 +179,8 @@ class AdoptedInventoryTest {
   void dataInTmpGetAPlaceThatIsFree() throws IOException {
     cluster.eachBroker(each -> each.with("log.dirs=/tmp/kafka-logs,/data/kafka"));
     cluster.members.values().forEach(each -> each.with("dataDir=/tmp/zk\ndataLogDir=/tmp/zk/log"));
-    cluster.paths.put(FormerQuery.Paths.TAKEN + "/var/lib/kafka", "");
+    cluster.paths =
+        new HostAnswer.Paths(Map.of("/var/lib/kafka", "/var/lib/kafka"), List.of("/var/lib/kafka"));
 
     assertThat(cluster.adopt())
         .contains(
@@ -218,7 +220,7 @@ class AdoptedInventoryTest {
                 "-XX:+UseConcMarkSweepGC",
                 "-XX:MetaspaceSize=96m",
                 "-Djava.security.auth.login.config=/etc/kafka/jaas.conf"));
-    cluster.paths.put(FormerQuery.Paths.REAL + "/etc/kafka", "/opt/kafka/config");
+    cluster.paths = new HostAnswer.Paths(Map.of("/etc/kafka", "/opt/kafka/config"), List.of());
 
     assertThat(cluster.adopt())
         .contains("# Left out, because Java 17 does not have it: -XX:+UseConcMarkSweepGC");
@@ -281,7 +283,7 @@ class AdoptedInventoryTest {
     separateControllers();
     cluster.answers.put(
         KafkaQuery.StoredVoters.class,
-        new Answer.Tree(
+        new ClusterAnswer.Voters(
             Map.of(
                 "100/CONTROLLER", "k1.example.com:9093",
                 "200/CONTROLLER", "k2.example.com:9093",
@@ -310,7 +312,7 @@ class AdoptedInventoryTest {
 
   @Test
   void aPrivateTmpIsNamedAsNotTakenOver() throws IOException {
-    cluster.answers.put(NodeQuery.ExitCode.class, new Answer.Text("0"));
+    cluster.answers.put(NodeQuery.ExitCode.class, new Answer.Numeric(0));
 
     assertThat(cluster.adopt()).contains("# Not taken over: PrivateTmp.");
   }
@@ -341,7 +343,8 @@ class AdoptedInventoryTest {
     String jar = "/home/kafka/kafka/libs/reporter.jar";
     cluster.eachBroker(each -> each.with("metric.reporters=com.example.Reporter").jars(jar));
     cluster.answers.put(
-        NodeQuery.Classes.class, new Answer.Tree(Map.of("com.example.Reporter", jar)));
+        NodeQuery.Classes.class,
+        new HostAnswer.Classes(Map.of("com.example.Reporter", List.of(jar)), null));
 
     cluster.adopt();
 

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.Setting;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -56,7 +58,7 @@ final class RunningCluster {
   final List<Integer> hosts = new ArrayList<>(List.of(1, 2, 3));
   final Map<Integer, String> registered = new TreeMap<>();
   final List<Setting> reported = new ArrayList<>();
-  final Map<String, String> paths = new HashMap<>();
+  HostAnswer.Paths paths = new HostAnswer.Paths(Map.of(), List.of());
   final Map<Class<?>, Answer> answers = new HashMap<>();
   final List<String> ownUnits = new ArrayList<>();
   boolean isSharedAccepted;
@@ -218,7 +220,7 @@ final class RunningCluster {
         new FormerProcesses(processes, n == 1 ? ownUnits : List.of(), List.of()));
   }
 
-  private Answer answer(String host, NodeQuery.ReadOnly query) {
+  private Answer answer(String host, NodeQuery.ReadOnly<?> query) {
     assertThat(host).startsWith("node");
     if (answers.containsKey(query.getClass())) {
       return answers.get(query.getClass());
@@ -227,7 +229,7 @@ final class RunningCluster {
     } else if (query instanceof NodeQuery.ZkTree tree) {
       return registry(tree.roots().get(0) + "/", "{\"endpoints\":[\"PLAINTEXT://%s:9092\"]}");
     } else if (query instanceof KafkaQuery.Registry) {
-      return registry("broker/", "%s:9092");
+      return registry();
     } else if (query instanceof KafkaQuery.Settings settings) {
       return new Answer.Settings(
           settings.nodes().stream().collect(Collectors.toMap(id -> id, id -> reported)), Map.of());
@@ -238,7 +240,7 @@ final class RunningCluster {
           topics.keySet().stream().filter(name -> !asked.containsKey(name)).toList();
       return new TopicAnswer.Topics(List.copyOf(registered.keySet()), asked, others);
     } else if (query instanceof FormerQuery.Paths) {
-      return new Answer.Tree(paths);
+      return paths;
     } else if (query instanceof FormerQuery.Jar jar) {
       byte[] content =
           jar.offset() == 0 ? jar.path().getBytes(StandardCharsets.UTF_8) : new byte[0];
@@ -250,9 +252,15 @@ final class RunningCluster {
     return new Answer.Failure("no answer", false);
   }
 
+  private Answer registry() {
+    Map<Integer, String> brokers = new TreeMap<>(registered);
+    brokers.replaceAll((id, address) -> address + ":9092");
+    return new ClusterAnswer.Registry(brokers, null);
+  }
+
   private Answer registry(String prefix, String form) {
     Map<String, String> tree = new TreeMap<>();
     registered.forEach((id, address) -> tree.put(prefix + id, form.replace("%s", address)));
-    return new Answer.Tree(tree);
+    return new ClusterAnswer.Znodes(tree);
   }
 }

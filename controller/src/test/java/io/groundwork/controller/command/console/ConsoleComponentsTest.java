@@ -30,7 +30,7 @@ class ConsoleComponentsTest {
 
   @TempDir Path work;
 
-  private String page(PlanContextBuilder hosts, BiFunction<String, NodeQuery, Answer> answers)
+  private String page(PlanContextBuilder hosts, BiFunction<String, NodeQuery<?>, Answer> answers)
       throws IOException {
     RunScenario scenario = new RunScenario(hosts);
     scenario.nodes.forEach((host, node) -> node.answers = query -> answers.apply(host, query));

@@ -16,6 +16,7 @@ import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.FactsBuilder;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.history.RunLogs;
@@ -28,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +57,7 @@ class ConsoleOperationTest {
   @TempDir Path work;
 
   private static CompletableFuture<Answer> answered() {
-    return CompletableFuture.completedFuture(new Answer.Text("0"));
+    return CompletableFuture.completedFuture(new Answer.Numeric(0));
   }
 
   @BeforeEach
@@ -88,15 +88,15 @@ class ConsoleOperationTest {
     a.answers =
         query ->
             query instanceof NodeQuery.Clock
-                ? new Answer.Text("0")
-                : new Answer.Tree(Map.of("active", "failed"));
+                ? new Answer.Numeric(0)
+                : FakeAnswers.stopped("failed", "failed", null);
     b.answers = query -> clockOfB.join();
   }
 
   @AfterEach
   void end() {
     never.complete(new Verdict.NotYet("ended"));
-    clockOfB.complete(new Answer.Text("0"));
+    clockOfB.complete(new Answer.Numeric(0));
     scenario.cancellation.cancel(CancelReason.INTERRUPTED);
     serving.join();
     assertThat(scenario.journal.lines()).noneMatch(line -> line.matches(". (lock|apply.*)"));
@@ -202,7 +202,7 @@ class ConsoleOperationTest {
     awaitPage("Healthy");
     clockOfB = new CompletableFuture<>();
     assertThat(awaitPage("hosts · b away")).contains("has been silent", "1 of 1 running");
-    clockOfB.complete(new Answer.Text("0"));
+    clockOfB.complete(new Answer.Numeric(0));
     assertThat(awaitPage("Healthy")).contains("2 of 2 machines");
   }
 

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.Boot;
@@ -15,16 +16,14 @@ import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.facts.InventoryHistory;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a fake node a boot id, a record, a user's command, and services that stop and start. */
 public final class FakeMachine {
   public final FakeSession node;
   @Nullable String record;
-  String exitCode = "0";
+  Integer exitCode = 0;
 
   /** How many more questions find a command running. */
   int runsFor;
@@ -78,16 +77,11 @@ public final class FakeMachine {
     }
   }
 
-  private Answer answer(NodeQuery query) {
+  private Answer answer(NodeQuery<?> query) {
     if (query instanceof Boot) {
-      Map<String, String> boot =
-          new HashMap<>(Map.of(Boot.ID, "boot-" + boots, Boot.SYSTEM, "running"));
-      if (record != null) {
-        boot.put(Boot.RECORD_TEXT, record);
-      }
-      return new Answer.Tree(boot);
+      return new HostAnswer.Boot("boot-" + boots, "running", record);
     } else if (query instanceof RebootQuery.Needed) {
-      return new Answer.Tree(needsReboot ? Map.of(RebootQuery.Needed.REASON, "asked") : Map.of());
+      return new HostAnswer.RebootNeed(needsReboot ? "asked" : null, null);
     } else if (query instanceof RebootQuery.StartCommand start) {
       return start(start);
     } else if (query instanceof CommandState) {
@@ -95,24 +89,24 @@ public final class FakeMachine {
     } else if (query instanceof RebootQuery.Reboot) {
       return reboot();
     } else if (query instanceof NodeQuery.Clock) {
-      return new Answer.Text(Long.toString(System.currentTimeMillis() + clockOffset));
+      return new Answer.Numeric(System.currentTimeMillis() + clockOffset);
     }
     throw new AssertionError("unexpected query: " + query);
   }
 
   private Answer commandState() {
-    String state = runsFor > 0 ? CommandState.RUNNING : exitCode;
+    boolean isRunning = runsFor > 0;
     if (runsFor > 0 && --runsFor == 0) {
       journal.add(node.host() + " ends its command");
     }
-    return new Answer.Tree(Map.of(CommandState.STATE, state, CommandState.OUTPUT, "words"));
+    return new HostAnswer.Command(isRunning, isRunning ? null : exitCode, "words");
   }
 
   private Answer start(RebootQuery.StartCommand start) {
     if (!succeeded.equals(start.attempt())) {
       journal.add(node.host() + " runs " + start.command());
     }
-    succeeded = exitCode.equals("0") ? start.attempt() : "";
+    succeeded = exitCode == 0 ? start.attempt() : "";
     return new Answer.Text("");
   }
 

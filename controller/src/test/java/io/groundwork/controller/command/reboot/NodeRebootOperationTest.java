@@ -52,14 +52,14 @@ class NodeRebootOperationTest {
     scenario.nodes.forEach(
         (host, node) -> {
           machines.put(host, new FakeMachine(node, scenario.journal));
-          Function<NodeQuery, Answer> machine = node.answers;
+          Function<NodeQuery<?>, Answer> machine = node.answers;
           node.answers =
               query ->
                   query instanceof KubernetesQuery ? answer(host, query) : machine.apply(query);
         });
   }
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof KubernetesQuery.Drain drain) {
       scenario.journal.add("drain " + drain.node());
       return drains.getOrDefault(drain.node(), new Answer.Text("drained"));

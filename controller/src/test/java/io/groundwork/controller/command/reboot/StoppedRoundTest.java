@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoppedRoundTest extends RebootScenario {
   @Test
   void aFailedCommandStopsTheRunAndTheNextOneContinuesThere() {
-    machine("c").exitCode = "100";
+    machine("c").exitCode = 100;
 
     assertThat(reboot("patch", false)).isEqualTo(3);
     assertThat(hostsThat("reboots")).containsExactly("b");
@@ -28,7 +28,7 @@ class StoppedRoundTest extends RebootScenario {
     assertThat(scenario.events(Event.GateChecked.class))
         .anyMatch(gate -> gate.explanation().matches("(?s).*exit code 100.*words"));
 
-    machine("c").exitCode = "0";
+    machine("c").exitCode = 0;
     assertThat(reboot("patch", false)).isZero();
     assertThat(hostsThat("runs patch")).containsExactly("b", "c", "c", "d", "a");
     assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
@@ -36,9 +36,9 @@ class StoppedRoundTest extends RebootScenario {
 
   @Test
   void anotherCommandBeginsANewRoundAtTheMachineThatIsOutOfService() {
-    machine("c").exitCode = "1";
+    machine("c").exitCode = 1;
     reboot("pacth", false);
-    machine("c").exitCode = "0";
+    machine("c").exitCode = 0;
 
     assertThat(reboot("patch", false)).isZero();
 
@@ -47,9 +47,9 @@ class StoppedRoundTest extends RebootScenario {
 
   @Test
   void aRoundThatIsFinishedWithALimitLeavesNoMachineOutOfTheNextOne() {
-    machine("c").exitCode = "1";
+    machine("c").exitCode = 1;
     reboot("patch", false);
-    machine("c").exitCode = "0";
+    machine("c").exitCode = 0;
     scenario.limit = List.of("c", "d", "a");
     assertThat(reboot("patch", false)).isZero();
     scenario.limit = List.of();
@@ -61,9 +61,9 @@ class StoppedRoundTest extends RebootScenario {
 
   @Test
   void aRoundThatWasGivenUpLongAgoLeavesNoMachineOut() {
-    machine("c").exitCode = "1";
+    machine("c").exitCode = 1;
     reboot("patch", false);
-    machine("c").exitCode = "0";
+    machine("c").exitCode = 0;
     machine("b").record =
         String.valueOf(machine("b").record).replaceFirst("began=\\d{4}", "began=2001");
 

@@ -332,7 +332,7 @@ class RemoveDeadHostFromClusterTest {
     return replicas.stream().map(id -> 100L).toList();
   }
 
-  private Answer answer(NodeQuery query) {
+  private Answer answer(NodeQuery<?> query) {
     Answer kept = znodes.answer(query);
     if (kept != null) {
       return kept;

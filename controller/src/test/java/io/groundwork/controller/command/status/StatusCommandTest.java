@@ -3,10 +3,11 @@ package io.groundwork.controller.command.status;
 import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,8 +83,7 @@ class StatusCommandTest {
 
   @Test
   void aClusterThatIsDownIsNotAsked() {
-    scenario.nodes.get("a").answers =
-        query -> new Answer.Tree(Map.of("active", "failed", "sub", "failed", "seconds", "725"));
+    scenario.nodes.get("a").answers = query -> FakeAnswers.stopped("failed", "failed", 725L);
     assertThat(status())
         .containsExactly(
             new StatusLine("keeper", null, "members", Level.ERROR, "0 of 1 running"),
@@ -116,7 +115,7 @@ class StatusCommandTest {
   @Test
   void aServiceThatWasNeverInstalledIsNotCalledInactive() {
     scenario.nodes.get("a").answers =
-        query -> new Answer.Tree(Map.of("load", "not-found", "active", "inactive", "sub", "dead"));
+        query -> new HostAnswer.UnitActivity(false, "inactive", "dead", 0, null, null, "");
     assertThat(status())
         .contains(
             new StatusLine("keeper", "a", "away", Level.ERROR, "keeper.service is not installed"));

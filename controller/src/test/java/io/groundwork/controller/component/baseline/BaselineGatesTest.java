@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -28,16 +29,16 @@ class BaselineGatesTest {
   private final NodeQueries nodeQueries =
       new NodeQueries() {
         @Override
-        public Answer ask(String host, NodeQuery.ReadOnly query) {
+        public Answer send(String host, NodeQuery.ReadOnly<?> query) {
           return query instanceof NodeQuery.Clock
-              ? new Answer.Text(Long.toString(System.currentTimeMillis() + clocks.get(host)))
+              ? new Answer.Numeric(System.currentTimeMillis() + clocks.get(host))
               : pendingAnswer;
         }
 
         @Override
-        public Answer askOverNewConnection(String host, NodeQuery.Confirm query) {
+        public QueryResult<Answer.Text> askOverNewConnection(String host, NodeQuery.Confirm query) {
           assertThat(query).isInstanceOf(NodeQuery.Confirm.class);
-          return newConnectionAnswer;
+          return QueryResult.of(query, newConnectionAnswer);
         }
       };
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.HostsFile;
@@ -42,7 +44,7 @@ class Kafka4EditTest {
     cluster
         .set("/components/kafka/port", "19092")
         .set("/components/kafka-controller/port", "19093");
-    List<NodeQuery> asked = new ArrayList<>();
+    List<NodeQuery<?>> asked = new ArrayList<>();
     NodeQueries recorder =
         (host, query) -> {
           asked.add(query);
@@ -215,8 +217,9 @@ class Kafka4EditTest {
         .file("/data/old/meta.properties", "node.id=3000\n");
     RollingRestartPolicy policy = cluster.rollingRestartPolicy(CONTROLLER);
     List<String> host = List.of("node1");
-    NodeQueries outdated = (on, query) -> new Answer.Tree(Map.of("__cluster_metadata-0", "0.log"));
-    NodeQueries copied = (on, query) -> new Answer.Tree(Map.of());
+    NodeQueries outdated =
+        (on, query) -> new HostAnswer.Uncopied(Map.of("__cluster_metadata-0", "0.log"));
+    NodeQueries copied = (on, query) -> new HostAnswer.Uncopied(Map.of());
 
     assertThat(policy.membersWithoutData(List.of(), host, copied)).as("it runs").hasSize(1);
     assertThat(FindingText.problems(policy.membersWithoutData(host, List.of(), outdated)))
@@ -230,7 +233,7 @@ class Kafka4EditTest {
     NodeQueries moving =
         (host, query) ->
             query instanceof KafkaQuery.Reassignments
-                ? new Answer.Tree(Map.of("count", "1", "examples", "orders-0", "throttle", "1024"))
+                ? new ClusterAnswer.Reassignments(1, "orders-0", 1024L)
                 : new Answer.Partitions(List.of(0, 1, 2), 3000, List.of(), List.of());
     assertThat(cluster.rollingRestartPolicy("kafka").availabilityRisks(List.of("node1"), moving))
         .extracting(Finding::seen)
@@ -291,7 +294,7 @@ class Kafka4EditTest {
             CONTROLLER,
             (host, query) ->
                 query instanceof KafkaQuery.StoredVoters
-                    ? new Answer.Tree(stored)
-                    : quorum.ask(host, query)));
+                    ? new ClusterAnswer.Voters(stored)
+                    : quorum.send(host, query)));
   }
 }

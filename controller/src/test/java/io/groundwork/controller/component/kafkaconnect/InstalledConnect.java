@@ -6,6 +6,7 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
@@ -58,7 +59,7 @@ final class InstalledConnect implements NodeQueries {
   final Map<String, ConnectorState> stored = workers.connectors;
   final Map<String, MirrorRecord> mirrors = new TreeMap<>();
   final Map<String, String> accounts = new TreeMap<>();
-  final List<NodeQuery> queries = new CopyOnWriteArrayList<>();
+  final List<NodeQuery<?>> queries = new CopyOnWriteArrayList<>();
 
   /** The type of query that fails. */
   Class<?> failing = Void.class;
@@ -178,18 +179,18 @@ final class InstalledConnect implements NodeQueries {
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     return answer(host, query);
   }
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     queries.add(query);
     if (failing.isInstance(query)) {
       return new Answer.Failure("timed out", false);
     } else if (query instanceof TopicQuery) {
       return kafka.answer(host, query);
     } else if (query instanceof KafkaQuery.Accounts) {
-      return new Answer.Tree(accounts);
+      return new ClusterAnswer.Accounts(accounts);
     } else if (query instanceof MirrorQuery.ReadConfigTopic) {
       return new ConnectAnswer.Connectors(stored);
     } else if (query instanceof MirrorQuery.ReadTarget read) {
@@ -198,8 +199,8 @@ final class InstalledConnect implements NodeQueries {
           (name, each) -> name.equals(read.selection().name()) ? each : each.withoutTopicIds());
       return new MirrorAnswer.Target("target-id", records, NameSample.NONE);
     }
-    return query instanceof NodeQuery.ReadOnly read
-        ? workers.ask(host, read)
+    return query instanceof NodeQuery.ReadOnly<?> read
+        ? workers.send(host, read)
         : new Answer.Failure("not simulated", true);
   }
 }

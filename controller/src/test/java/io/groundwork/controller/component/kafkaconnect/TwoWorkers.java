@@ -6,6 +6,7 @@ import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -43,7 +44,7 @@ public final class TwoWorkers implements NodeQueries {
 
   public boolean isRebalancing;
   public boolean answersRest = true;
-  public Answer scan = new Answer.Text("not checked");
+  public Answer scan = new HostAnswer.Plugins("", List.of(), "not checked");
 
   public TwoWorkers() {
     hosts.set("/hosts/c1", "{address: 10.77.0.21, roles: [kafka-connect]}");
@@ -94,7 +95,7 @@ public final class TwoWorkers implements NodeQueries {
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     if (query instanceof KafkaQuery.Members) {
       return new Answer.Members(isRebalancing, Map.copyOf(members));
     } else if (query instanceof ConnectQuery.Connectors && answersRest) {

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -35,7 +36,7 @@ class VolumeEditTest {
         return query instanceof KubernetesQuery.Read
             ? new Answer.Text(
                 "{\"server.properties\":\"log.dirs=/data\\nzookeeper.connect=zk:2181/kafka\\n\"}")
-            : new Answer.Tree(Map.of("/etc/kubernetes/groundwork", manifests));
+            : FakeAnswers.listings(Map.of("/etc/kubernetes/groundwork", manifests));
       };
 
   private static PlanContextBuilder running(String example) {

@@ -15,14 +15,14 @@ class WorkloadReadyTest {
   private static final String CREATED = "2026-12-19T10:00:00Z";
 
   private final Map<String, String> lists = new HashMap<>();
-  private String clock = "1797674500000"; // 100 seconds after CREATED
+  private long clock = 1797674500000L; // 100 seconds after CREATED
   private String deleted = "";
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     assertThat(host).isEqualTo("cp1");
     return query instanceof KubernetesQuery.Objects objects
         ? new Answer.Text(lists.getOrDefault(objects.kind(), ""))
-        : new Answer.Text(clock);
+        : new Answer.Numeric(clock);
   }
 
   private Verdict check() {
@@ -156,7 +156,7 @@ class WorkloadReadyTest {
             new Verdict.Never(
                 "1 of 2 pods ready; kafka-1 has no node: 0/3 nodes are available: 3 node(s) had"
                     + " taints"));
-    clock = "1797674410000";
+    clock = 1797674410000L;
     assertThat(check()).isInstanceOf(Verdict.NotYet.class);
   }
 

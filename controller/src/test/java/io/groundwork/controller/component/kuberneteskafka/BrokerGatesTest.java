@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kuberneteskafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -20,25 +21,24 @@ import org.junit.jupiter.api.Test;
 
 /** Checks what proves that brokers in pods can be reached. */
 class BrokerGatesTest {
-  private final List<NodeQuery> asked = new ArrayList<>();
-  private final Map<String, String> registry =
+  private final List<NodeQuery<?>> asked = new ArrayList<>();
+  private final Map<Integer, String> registry =
       new TreeMap<>(
           Map.of(
-              "broker/0", "10.77.0.21:30092",
-              "broker/1", "10.77.0.23:30093",
-              "broker/2", "10.77.0.22:30094",
-              "controller", "1"));
+              0, "10.77.0.21:30092",
+              1, "10.77.0.23:30093",
+              2, "10.77.0.22:30094"));
   private String pods =
       "kafka-0\t10.244.1.5\t10.77.0.21\nkafka-2\t10.244.2.5\t10.77.0.22\n"
           + "kafka-1\t10.244.3.5\t10.77.0.23";
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     assertThat(host).isEqualTo("node1");
     asked.add(query);
     return query instanceof KubernetesQuery.Objects
         ? new Answer.Text(pods)
         : query instanceof KafkaQuery.Registry
-            ? new Answer.Tree(registry)
+            ? new ClusterAnswer.Registry(registry, 1)
             : new Answer.Text("proved");
   }
 
@@ -58,10 +58,10 @@ class BrokerGatesTest {
             new Verdict.Pass(
                 "10.77.0.21:30092, 10.77.0.23:30093, 10.77.0.22:30094; broker 1 is the active"
                     + " controller"));
-    registry.put("broker/2", "10.77.0.21:30094");
+    registry.put(2, "10.77.0.21:30094");
     assertThat(check("brokers registered").why())
         .isEqualTo("broker 2 is registered at 10.77.0.21:30094, not at 10.77.0.22:30094");
-    registry.remove("broker/2");
+    registry.remove(2);
     assertThat(check("brokers registered").why()).isEqualTo("broker 2 is not registered");
   }
 

@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
@@ -38,11 +39,12 @@ class KubernetesStorageTest {
         .isEqualTo(new Verdict.Pass("3 on node1, node2, node3"));
     assertThat(
             gate.check(
-                (host, query) -> host.equals("node3") ? new Answer.Tree(Map.of()) : listing(query)))
+                (host, query) ->
+                    host.equals("node3") ? FakeAnswers.listings(Map.of()) : listing(query)))
         .isEqualTo(new Verdict.NotYet("/data/kafka is missing on node3"));
   }
 
-  private static Answer listing(NodeQuery query) {
-    return new Answer.Tree(Map.of(((NodeQuery.Names) query).directories().get(0), ""));
+  private static Answer listing(NodeQuery<?> query) {
+    return FakeAnswers.listings(Map.of(((NodeQuery.Names) query).directories().get(0), ""));
   }
 }

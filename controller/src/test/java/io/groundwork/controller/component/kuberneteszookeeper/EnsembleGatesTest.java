@@ -20,7 +20,7 @@ class EnsembleGatesTest {
       new HashMap<>(
           Map.of("10.244.1.5", "follower", "10.244.2.5", "leader", "10.244.3.5", "follower"));
 
-  private Answer answer(String host, NodeQuery query) {
+  private Answer answer(String host, NodeQuery<?> query) {
     assertThat(host).isEqualTo("cp1");
     if (query instanceof KubernetesQuery.Objects) {
       return new Answer.Text(

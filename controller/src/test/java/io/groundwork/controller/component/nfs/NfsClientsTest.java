@@ -3,6 +3,7 @@ package io.groundwork.controller.component.nfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NfsMountStates;
 import io.groundwork.agent.query.NfsMountStates.Mount;
 import io.groundwork.agent.query.NfsMountStates.State;
@@ -17,7 +18,6 @@ import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,7 +146,7 @@ class NfsClientsTest {
         (host, query) -> {
           if (query instanceof NodeQuery.NfsRoundTrip trip) {
             asked.add("version " + trip.version());
-            return new Answer.Tree(Map.of("root", "0"));
+            return new HostAnswer.NfsAccess("nfs", "0", "not tested");
           }
           int port = ((NodeQuery.Connect) query).port();
           asked.add(port);

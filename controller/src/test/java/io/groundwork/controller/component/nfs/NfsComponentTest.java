@@ -3,6 +3,7 @@ package io.groundwork.controller.component.nfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
@@ -99,7 +100,9 @@ class NfsComponentTest {
   private Verdict check(Map<String, String> found, String... options) {
     exportTo("10.77.0.0/24: [" + String.join(", ", options) + "]");
     Gate gate = cluster.gates("nfs").stream().filter(Gate::writes).findFirst().orElseThrow();
-    FakeQueries nodeQueries = (host, query) -> new Answer.Tree(found);
+    FakeQueries nodeQueries =
+        (host, query) ->
+            new HostAnswer.NfsAccess(found.get("type"), found.get("root"), found.get("user"));
     return FakeQueries.check(gate, nodeQueries);
   }
 
@@ -241,7 +244,7 @@ class NfsComponentTest {
     export(
         "{path: /srv/a, clients: {10.77.0.0/24: [rw]}, owner: '1001', group: '1002', mode:"
             + " '0750'}");
-    List<NodeQuery> queries = new ArrayList<>();
+    List<NodeQuery<?>> queries = new ArrayList<>();
     FakeQueries nodeQueries =
         (host, query) -> {
           queries.add(query);

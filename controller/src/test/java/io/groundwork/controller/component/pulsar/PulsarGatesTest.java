@@ -31,16 +31,16 @@ class PulsarGatesTest implements NodeTrials {
   private String readyBookies = "2";
   private String secondAddress = "10.244.2.5";
   private String sent = "";
-  private String secondProxyStatus = "401";
+  private int secondProxyStatus = 401;
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     if (query instanceof NodeQuery.Metric metric) {
       assertThat(metric.host()).isEqualTo(host.equals("w1") ? "10.244.1.5" : secondAddress);
       return new Answer.Text(metric.name() + "{cluster=\"pulsar 1\"} " + bookies.get(host));
     }
     if (query instanceof NodeQuery.HttpStatus) {
-      return new Answer.Text(host.equals("w2") ? secondProxyStatus : "401");
+      return new Answer.Numeric(host.equals("w2") ? secondProxyStatus : 401);
     }
     KubernetesQuery.Objects objects = (KubernetesQuery.Objects) query;
     if (objects.kind().equals("statefulset")) {
@@ -57,7 +57,7 @@ class PulsarGatesTest implements NodeTrials {
   }
 
   @Override
-  public Answer attempt(String host, NodeQuery.Trial query) {
+  public Answer sendTrial(String host, NodeQuery.Trial<?> query) {
     List<String> command = ((KubernetesQuery.Run) query).command();
     commands.add(String.join(" ", command).replaceFirst(".* bin/", ""));
     if (command.contains("--messages")) {
@@ -104,9 +104,9 @@ class PulsarGatesTest implements NodeTrials {
   @Test
   void anOpenProxyIsNoticedWithoutWriting() {
     assertThat(check("proxies authenticate")).isInstanceOf(Verdict.Pass.class);
-    secondProxyStatus = "503";
+    secondProxyStatus = 503;
     assertThat(check("proxies authenticate")).isInstanceOf(Verdict.NotYet.class);
-    secondProxyStatus = "200";
+    secondProxyStatus = 200;
     assertThat(check("proxies authenticate"))
         .isInstanceOf(Verdict.Never.class)
         .extracting(Verdict::why)

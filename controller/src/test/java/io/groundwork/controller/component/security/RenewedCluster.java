@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
@@ -189,11 +190,11 @@ final class RenewedCluster implements NodeQueries {
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     if (isStopped) {
       return new Answer.Failure("no broker answers", false);
     }
-    return new Answer.Tree(accounts(((KafkaQuery.Accounts) query).passwords()));
+    return new ClusterAnswer.Accounts(accounts(((KafkaQuery.Accounts) query).passwords()));
   }
 
   /** Returns the settings that {@code groundwork client} writes. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -28,7 +29,7 @@ class DeadMemberRemovalTest {
   private final NodeQueries nodeQueries =
       (host, query) -> {
         if (query instanceof NodeQuery.ZkTree) {
-          return new Answer.Tree(
+          return new ClusterAnswer.Znodes(
               Map.of("/zookeeper/config", "server.1=10.77.0.11:2888:3888:participant\n"));
         }
         String mode = query instanceof NodeQuery.Srvr to ? modes.get(to.host()) : null;

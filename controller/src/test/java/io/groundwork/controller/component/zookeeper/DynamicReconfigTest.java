@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
@@ -292,6 +292,6 @@ class DynamicReconfigTest {
   }
 
   private static Verdict check(Gate gate, String list) {
-    return gate.check((host, query) -> new Answer.Tree(Map.of("/zookeeper/config", list)));
+    return gate.check((host, query) -> new ClusterAnswer.Znodes(Map.of("/zookeeper/config", list)));
   }
 }

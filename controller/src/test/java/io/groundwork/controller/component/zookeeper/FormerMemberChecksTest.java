@@ -139,12 +139,12 @@ class FormerMemberChecksTest {
     NodeTrials refusing =
         new NodeTrials() {
           @Override
-          public Answer ask(String host, NodeQuery.ReadOnly query) {
+          public Answer send(String host, NodeQuery.ReadOnly<?> query) {
             throw new AssertionError(query);
           }
 
           @Override
-          public Answer attempt(String host, NodeQuery.Trial query) {
+          public Answer sendTrial(String host, NodeQuery.Trial<?> query) {
             return new Answer.Failure("KeeperErrorCode = NoAuth", true);
           }
         };

@@ -7,6 +7,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class MemberDataMissingTest {
   private final NodeQueries nodeQueries =
       (host, query) -> {
         if (query instanceof NodeQuery.Names) {
-          return new Answer.Tree(directories);
+          return FakeAnswers.listings(directories);
         }
         String mode = modes.get(host);
         return mode == null

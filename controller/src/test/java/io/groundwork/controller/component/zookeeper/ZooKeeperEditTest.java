@@ -3,9 +3,12 @@ package io.groundwork.controller.component.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.HashMap;
@@ -26,7 +29,11 @@ class ZooKeeperEditTest {
   private Map<String, String> uncopied = Map.of();
   private final NodeQueries nodeQueries =
       (host, query) ->
-          new Answer.Tree(query instanceof NodeQuery.Uncopied ? uncopied : directories);
+          query instanceof NodeQuery.Uncopied
+              ? new HostAnswer.Uncopied(uncopied)
+              : query instanceof NodeQuery.ZkTree
+                  ? new ClusterAnswer.Znodes(directories)
+                  : FakeAnswers.listings(directories);
 
   /** Records that the services were started with the files of the inventory. */
   private static PlanContextBuilder running(PlanContextBuilder cluster) {

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -20,7 +20,10 @@ class ZooKeeperLiveChecksTest {
 
     new ZooKeeperLiveChecks(cluster.planContext())
         .checkStart(
-            cluster.host("node1"), List.of(), (host, query) -> new Answer.Tree(Map.of()), findings);
+            cluster.host("node1"),
+            List.of(),
+            (host, query) -> new HostAnswer.Classes(Map.of(), null),
+            findings);
 
     assertThat(FindingText.problems(findings.all()))
         .containsExactly(

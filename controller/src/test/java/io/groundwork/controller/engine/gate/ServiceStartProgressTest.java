@@ -13,12 +13,11 @@ import io.groundwork.controller.component.Verdict.NotYet;
 import io.groundwork.controller.component.Verdict.Pass;
 import io.groundwork.controller.engine.FakeTicker;
 import io.groundwork.controller.engine.ScriptedGate;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +29,7 @@ class ServiceStartProgressTest {
   private final List<Event> events = new ArrayList<>();
 
   /** State of the unit and verdict of the gate by second. */
-  private LongFunction<Map<String, String>> unit = second -> process(7, 0, "");
+  private LongFunction<Answer> unit = second -> process(7, 0, "");
 
   private LongFunction<Verdict> verdict = second -> CLOSED;
   private boolean complete;
@@ -43,7 +42,7 @@ class ServiceStartProgressTest {
         assertThat(host).isEqualTo("node2");
         assertThat(query).isInstanceOf(NodeQuery.UnitWork.class);
         observations++;
-        return new Answer.Tree(unit.apply(time.second()));
+        return unit.apply(time.second());
       };
 
   private final GatePoller gatePoller =
@@ -61,13 +60,12 @@ class ServiceStartProgressTest {
       new ScriptedGate(
           Duration.ofSeconds(90), false, new SlowStart(), () -> verdict.apply(time.second()));
 
-  private static Map<String, String> process(int pid, long bytes, String words) {
-    return Map.of(
-        "active", "active", "sub", "running", "pid", "" + pid, "bytes", "" + bytes, "words", words);
+  private static Answer process(int pid, long bytes, String words) {
+    return FakeAnswers.running(pid, bytes, words);
   }
 
-  private static Map<String, String> state(String active, String sub) {
-    return Map.of("active", active, "sub", sub, "pid", "0");
+  private static Answer state(String active, String sub) {
+    return FakeAnswers.stopped(active, sub, null);
   }
 
   private Verdict await() throws InterruptedException {
@@ -93,12 +91,7 @@ class ServiceStartProgressTest {
 
   @Test
   void progressInTheLogExtendsTheTimeoutWithoutKernelCounters() throws InterruptedException {
-    unit =
-        second -> {
-          Map<String, String> seen = new HashMap<>(process(7, 0, second / 60 + " of 20"));
-          seen.remove("bytes");
-          return seen;
-        };
+    unit = second -> FakeAnswers.running(7, null, second / 60 + " of 20");
     verdict = second -> second < 19 * MINUTE ? CLOSED : new Pass("id 1");
     assertThat(await()).isEqualTo(new Pass("id 1"));
     assertThat(notes()).contains("waiting: broker 1 not registered; far: 12 of 20");

@@ -32,7 +32,7 @@ class SharedQueriesTest {
             private int count;
 
             @Override
-            public Answer ask(String host, NodeQuery.ReadOnly query) {
+            public Answer send(String host, NodeQuery.ReadOnly<?> query) {
               int number = ++count;
               CountDownLatch latch = new CountDownLatch(1);
               latches.add(latch);
@@ -52,7 +52,7 @@ class SharedQueriesTest {
 
   @Test
   void callersDuringAQueryShareTheNextOne() throws Exception {
-    Future<Answer> first = threads.submit(() -> sharedQueries.ask("node1", QUERY));
+    Future<Answer> first = threads.submit(() -> sharedQueries.send("node1", QUERY));
     CountDownLatch firstLatch = latches.take();
     CountDownLatch started = new CountDownLatch(3);
     List<Future<Answer>> later = new ArrayList<>();
@@ -61,7 +61,7 @@ class SharedQueriesTest {
           threads.submit(
               () -> {
                 started.countDown();
-                return sharedQueries.ask("node1", QUERY);
+                return sharedQueries.send("node1", QUERY);
               }));
     }
     started.await();
@@ -83,7 +83,7 @@ class SharedQueriesTest {
   @Test
   void aCompletedQueryIsSentAgain() throws Exception {
     for (int i = 1; i <= 3; i++) {
-      Future<Answer> answer = threads.submit(() -> sharedQueries.ask("node1", QUERY));
+      Future<Answer> answer = threads.submit(() -> sharedQueries.send("node1", QUERY));
       latches.take().countDown();
       assertThat(answer.get()).isEqualTo(new Answer.Text("answer " + i));
     }
@@ -91,9 +91,9 @@ class SharedQueriesTest {
 
   @Test
   void queriesToOtherHostsDoNotWait() throws Exception {
-    Future<Answer> one = threads.submit(() -> sharedQueries.ask("node1", QUERY));
+    Future<Answer> one = threads.submit(() -> sharedQueries.send("node1", QUERY));
     CountDownLatch first = latches.take();
-    Future<Answer> other = threads.submit(() -> sharedQueries.ask("node2", QUERY));
+    Future<Answer> other = threads.submit(() -> sharedQueries.send("node2", QUERY));
     latches.take().countDown();
     assertThat(other.get()).isEqualTo(new Answer.Text("answer 2"));
     first.countDown();

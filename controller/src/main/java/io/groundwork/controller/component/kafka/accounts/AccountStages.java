@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.accounts;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
@@ -84,7 +85,7 @@ public final class AccountStages implements LiveStages {
     KafkaAccounts accounts = new ClusterAccounts(planContext, brokers).resource();
     return Optional.of(
         new Reading(
-            brokers, accounts.review(query -> run.nodeQueries().ask(brokers.queryHost(), query))));
+            brokers, accounts.review(query -> run.nodeQueries().send(brokers.queryHost(), query))));
   }
 
   /** Checks whether the run has a component in whose block the inventory grants rights. */
@@ -189,7 +190,7 @@ public final class AccountStages implements LiveStages {
   }
 
   private List<Stage> stage(
-      Timing timing, String text, Brokers brokers, String result, NodeQuery change) {
+      Timing timing, String text, Brokers brokers, String result, NodeQuery<Answer.Text> change) {
     Runnable step =
         () -> {
           done.add(timing);

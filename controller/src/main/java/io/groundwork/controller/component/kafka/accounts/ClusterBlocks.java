@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.accounts;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.mirror.WriteBlock;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -50,12 +51,15 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
    * Returns the blocks that an install keeps. If the rights cannot be read, their own gate says so.
    */
   public List<WriteBlock> kept(NodeQueries nodeQueries) {
-    return SecuritySettings.wanted(inventory).isPreferred()
-            && ClusterTopics.canBeRead(brokers)
-            && nodeQueries.ask(
-                    brokers.queryHost(), new MirrorQuery.ReadBlocks(brokers.servers(), MILLIS))
-                instanceof MirrorAnswer.Blocks blocks
-        ? blocks.all().stream().filter(block -> !lifted(inventory).contains(block.name())).toList()
+    MirrorQuery.ReadBlocks query = new MirrorQuery.ReadBlocks(brokers.servers(), MILLIS);
+    return SecuritySettings.wanted(inventory).isPreferred() && ClusterTopics.canBeRead(brokers)
+        ? nodeQueries
+            .ask(brokers.queryHost(), query)
+            .map(MirrorAnswer.Blocks::all)
+            .orElse(List.of())
+            .stream()
+            .filter(block -> !lifted(inventory).contains(block.name()))
+            .toList()
         : List.of();
   }
 
@@ -80,10 +84,9 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
   /** Returns what {@link #set} would deny now. */
   public MirrorAnswer.BlockScope scope(MirrorSelection selection, NodeQueries nodeQueries)
       throws IOException {
-    return MirrorAnswer.require(
-        nodeQueries.ask(
-            brokers.queryHost(), new MirrorQuery.PlanBlock(brokers.servers(), selection, MILLIS)),
-        MirrorAnswer.BlockScope.class);
+    return nodeQueries
+        .ask(brokers.queryHost(), new MirrorQuery.PlanBlock(brokers.servers(), selection, MILLIS))
+        .orThrow();
   }
 
   /** Returns the phase that denies writing to the topics of a mirror. */
@@ -100,7 +103,7 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
         new MirrorQuery.LiftBlock(brokers.servers(), name, MILLIS));
   }
 
-  private Phase phase(String text, NodeQuery query) {
+  private Phase phase(String text, NodeQuery<Answer.Text> query) {
     return new Phase(Broker.NAME, "Block", Map.of())
         .withSteps(List.of(KafkaStep.of(brokers, text, Duration.ofSeconds(30), query)));
   }

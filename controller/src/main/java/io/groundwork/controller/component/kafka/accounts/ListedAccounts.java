@@ -1,8 +1,7 @@
 package io.groundwork.controller.component.kafka.accounts;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -29,13 +28,13 @@ record ListedAccounts(Brokers brokers, Set<String> listed, boolean removesOthers
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    NodeQuery.ReadOnly query = new KafkaQuery.Accounts(brokers.servers(), "", Map.of(), MILLIS);
-    Answer answer = nodeQueries.ask(brokers.queryHost(), query);
-    if (!(answer instanceof Answer.Tree present)) {
-      return Verdict.closed(answer);
-    }
+    KafkaQuery.Accounts query = new KafkaQuery.Accounts(brokers.servers(), "", Map.of(), MILLIS);
+    return Verdict.of(nodeQueries.ask(brokers.queryHost(), query), this::evaluate);
+  }
+
+  private Verdict evaluate(ClusterAnswer.Accounts present) {
     List<String> others =
-        present.data().keySet().stream().filter(each -> !listed.contains(each)).sorted().toList();
+        present.states().keySet().stream().filter(each -> !listed.contains(each)).sorted().toList();
     if (others.isEmpty()) {
       return new Verdict.Pass("as in the inventory");
     }

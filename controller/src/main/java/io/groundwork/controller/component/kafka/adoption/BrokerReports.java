@@ -32,8 +32,6 @@ public record BrokerReports(
   /** Topics in one answer, which has a limited size. */
   private static final int BATCH = 500;
 
-  private static final String BROKER = "broker/";
-
   /** Asks the cluster, and ends the run unless its brokers are those that were found. */
   public static BrokerReports read(
       FormerCluster cluster, Questions questions, Membership membership) {
@@ -77,16 +75,12 @@ public record BrokerReports(
     KafkaQuery.Registry query = new KafkaQuery.Registry(cluster.server(), Questions.MILLIS);
     Map<Integer, String> registered = new TreeMap<>();
     questions
-        .require(from(cluster), query, Answer.Tree.class, "the list of brokers")
-        .data()
+        .require(from(cluster), query, "the list of brokers")
+        .brokers()
         .forEach(
-            (name, address) -> {
-              if (name.startsWith(BROKER)) {
+            (id, address) ->
                 registered.put(
-                    Integer.valueOf(name.substring(BROKER.length())),
-                    ServiceAddress.parse(address).map(ServiceAddress::host).orElse(address));
-              }
-            });
+                    id, ServiceAddress.parse(address).map(ServiceAddress::host).orElse(address)));
     return registered;
   }
 
@@ -97,8 +91,8 @@ public record BrokerReports(
             cluster.ensemble(), List.of(first.chroot() + "/brokers/ids"), 1, Questions.MILLIS);
     Map<String, String> tree = new TreeMap<>();
     questions
-        .require(from(cluster), query, Answer.Tree.class, "the list of brokers")
-        .data()
+        .require(from(cluster), query, "the list of brokers")
+        .byPath()
         .forEach((path, data) -> tree.put(path.substring(first.chroot().length()), data));
     String reached = first.listeners().reached();
     Map<Integer, String> registered = new TreeMap<>();
@@ -133,8 +127,7 @@ public record BrokerReports(
     List<Integer> ids = cluster.brokers().stream().map(FoundMember::id).toList();
     KafkaQuery.Settings query =
         new KafkaQuery.Settings(cluster.server(), false, ids, Questions.MILLIS);
-    Answer.Settings answer =
-        questions.require(from(cluster), query, Answer.Settings.class, "the brokers' settings");
+    Answer.Settings answer = questions.require(from(cluster), query, "the brokers' settings");
     for (FoundMember broker : cluster.brokers()) {
       Answer.Failure failure = answer.failures().get(broker.id());
       if (failure != null) {
@@ -168,6 +161,6 @@ public record BrokerReports(
       FormerCluster cluster, Questions questions, List<String> names) {
     TopicQuery.Describe query =
         new TopicQuery.Describe(cluster.server(), names, true, Questions.MILLIS);
-    return questions.require(from(cluster), query, TopicAnswer.Topics.class, "the topics");
+    return questions.require(from(cluster), query, "the topics");
   }
 }

@@ -1,15 +1,14 @@
 package io.groundwork.controller.component.kafka.adoption;
 
 import io.groundwork.agent.former.FormerProcess.Data;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.shared.setting.SettingRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +26,12 @@ final class DataPlaces {
       List.of("/etc/kafka", "/etc/kafka-controller", "/etc/zookeeper");
 
   private final FoundMember member;
-  private final Map<String, String> paths;
+  private final HostAnswer.Paths paths;
 
   /** The new place of each directory that moves, by its real path. */
   private final Map<String, String> moves = new HashMap<>();
 
-  private DataPlaces(FoundMember member, Map<String, String> paths) {
+  private DataPlaces(FoundMember member, HostAnswer.Paths paths) {
     this.member = member;
     this.paths = paths;
   }
@@ -41,9 +40,7 @@ final class DataPlaces {
     List<String> asked = new ArrayList<>(OUR_NAMES);
     asked.addAll(candidates(member));
     FormerQuery.Paths query = new FormerQuery.Paths(asked, Questions.MILLIS);
-    return new DataPlaces(
-        member,
-        questions.require(member.host(), query, Answer.Tree.class, "the data directories").data());
+    return new DataPlaces(member, questions.require(member.host(), query, "the data directories"));
   }
 
   private static List<String> candidates(FoundMember member) {
@@ -112,10 +109,7 @@ final class DataPlaces {
     List<String> all = candidates(member);
     String place =
         all.stream()
-            .filter(
-                each ->
-                    !paths.containsKey(FormerQuery.Paths.TAKEN + each)
-                        && !moves.containsValue(each))
+            .filter(each -> !paths.taken().contains(each) && !moves.containsValue(each))
             .findFirst()
             .orElse(all.get(all.size() - 1));
     moves.put(path, place);
@@ -127,8 +121,7 @@ final class DataPlaces {
     String path = member.process().invocation().absolute(written);
     for (String name : OUR_NAMES) {
       if (path.startsWith(name + "/")) {
-        return Objects.requireNonNullElse(paths.get(FormerQuery.Paths.REAL + name), name)
-            + path.substring(name.length());
+        return paths.real().getOrDefault(name, name) + path.substring(name.length());
       }
     }
     return path;

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.adoption;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.HexDigest;
@@ -79,10 +78,10 @@ public final class PluginJars {
     NodeQuery.Classes query =
         new NodeQuery.Classes(broker.process().software().jars(), classes, Questions.MILLIS);
     questions
-        .require(broker.host(), query, Answer.Tree.class, "the plug-ins")
-        .data()
+        .require(broker.host(), query, "the plug-ins")
+        .jarsByClass()
         .values()
-        .forEach(places -> places.lines().limit(1).forEach(jars::add));
+        .forEach(places -> jars.add(places.get(0)));
     if (tarball != null && isApaches) {
       Set<String> apaches = namesIn(tarball);
       jars.addAll(broker.process().software().jars());
@@ -135,7 +134,7 @@ public final class PluginJars {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     while (true) {
       FormerQuery.Jar query = new FormerQuery.Jar(jar, content.size(), Questions.MILLIS);
-      String part = questions.require(broker.host(), query, Answer.Text.class, jar).text();
+      String part = questions.require(broker.host(), query, jar).text();
       if (part.isEmpty()) {
         return content.toByteArray();
       }

@@ -1,10 +1,11 @@
 package io.groundwork.controller.component.kafka.adoption;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.Map;
 
@@ -12,7 +13,7 @@ import java.util.Map;
 public record Questions(NodeQueries queries, AdoptionFindings findings) {
   static final int MILLIS = 30_000;
 
-  Answer ask(FormerHost host, NodeQuery.ReadOnly query) {
+  <A extends Answer> QueryResult<A> ask(FormerHost host, NodeQuery.ReadOnly<A> query) {
     return queries.ask(host.typed().name(), query);
   }
 
@@ -26,9 +27,7 @@ public record Questions(NodeQueries queries, AdoptionFindings findings) {
     }
     String directory = member.kraft().metadataDirectory().path();
     return ask(member.host(), new KafkaQuery.StoredVoters(directory, MILLIS))
-            instanceof Answer.Tree stored
-        ? stored.data()
-        : Map.of();
+        .mapOrElse(ClusterAnswer.Voters::addresses, Map.of());
   }
 
   /**
@@ -37,16 +36,15 @@ public record Questions(NodeQueries queries, AdoptionFindings findings) {
    * @param subject what is read, for the error
    * @throws RunAbortedException if there is none; the reason has been reported
    */
-  <A extends Answer> A require(
-      FormerHost host, NodeQuery.ReadOnly query, Class<A> type, String subject) {
-    Answer answer = ask(host, query);
-    if (type.isInstance(answer)) {
-      return type.cast(answer);
+  <A extends Answer> A require(FormerHost host, NodeQuery.ReadOnly<A> query, String subject) {
+    QueryResult<A> answer = ask(host, query);
+    if (answer.isAnswered()) {
+      return answer.answer();
     }
     findings.refuse(
         host,
         subject + " cannot be read",
-        Verdict.closed(answer).why(),
+        answer.why(),
         "See that all members run and answer, and run adopt again.");
     throw new RunAbortedException(subject + " cannot be read");
   }

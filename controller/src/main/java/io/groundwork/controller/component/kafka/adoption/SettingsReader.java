@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.adoption;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
@@ -42,7 +41,7 @@ public final class SettingsReader {
     NodeQuery.ExitCode search =
         new NodeQuery.ExitCode(
             List.of("grep", "-q", "/systemd-private-[^ ]* /tmp ", mounts), Questions.MILLIS);
-    return questions.ask(member.host(), search).equals(new Answer.Text("0"));
+    return questions.ask(member.host(), search).matches(exit -> exit.value() == 0);
   }
 
   public ServiceSettings zookeeper() {

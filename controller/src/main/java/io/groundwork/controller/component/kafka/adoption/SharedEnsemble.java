@@ -3,7 +3,7 @@ package io.groundwork.controller.component.kafka.adoption;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.MigrationQuery;
-import io.groundwork.controller.component.Verdict;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.report.Format;
 import java.util.List;
 import java.util.Set;
@@ -51,19 +51,21 @@ public record SharedEnsemble(
   private List<String> otherZnodes() {
     FoundMember broker = cluster.brokers().get(0);
     String id = broker.clusterId();
-    Answer answer =
+    QueryResult<Answer.Text> others =
         id == null
-            ? new Answer.Failure("meta.properties of " + broker + " has no cluster.id", false)
+            ? new QueryResult.NotYet<>("meta.properties of " + broker + " has no cluster.id")
             : questions.ask(
                 broker.host(),
                 new MigrationQuery.OtherZnodes(cluster.ensemble(), id, Questions.MILLIS));
-    if (answer instanceof Answer.Text others) {
-      return others.text().isEmpty() ? List.of() : List.of(others.text().split(",", -1));
+    if (others.isAnswered()) {
+      return others.answer().text().isEmpty()
+          ? List.of()
+          : List.of(others.answer().text().split(",", -1));
     }
     findings.warn(
         null,
         CHECK,
-        "it is unknown whether others keep data in ZooKeeper: " + Verdict.closed(answer).why(),
+        "it is unknown whether others keep data in ZooKeeper: " + others.why(),
         CONSEQUENCE,
         "Look at its top znodes yourself: zkCli.sh ls /");
     return List.of();
@@ -75,7 +77,7 @@ public record SharedEnsemble(
       FormerQuery.Clients query =
           new FormerQuery.Clients(cluster.clientAddress(member).port(), Questions.MILLIS);
       questions
-          .require(member.host(), query, Answer.Text.class, "ZooKeeper's clients")
+          .require(member.host(), query, "ZooKeeper's clients")
           .text()
           .lines()
           .forEach(clients::add);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -23,7 +24,7 @@ final class ControllerRoleMoved {
         || brokers.all().size() < 2) {
       return List.of();
     }
-    MigrationQuery query =
+    MigrationQuery<Answer.Text> query =
         new MigrationQuery.MoveController(
             zookeeper.servers(), zookeeper.chroot(), broker.id(), MetadataStore.MILLIS);
     return List.of(

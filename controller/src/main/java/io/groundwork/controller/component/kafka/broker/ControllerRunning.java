@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -45,7 +44,7 @@ record ControllerRunning(Brokers brokers, Broker broker, Controllers controllers
   public Verdict check(NodeQueries nodeQueries) {
     for (Controller controller : controllers.reachable()) {
       if (ServiceAddress.connect(controller.addresses(), controller.name(), MILLIS, nodeQueries)
-          instanceof Answer.Text) {
+          .isAnswered()) {
         return new Verdict.Pass("controller " + controller.id() + " on " + controller.name());
       }
     }

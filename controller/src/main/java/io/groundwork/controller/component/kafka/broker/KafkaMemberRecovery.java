@@ -6,7 +6,6 @@ import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
@@ -128,12 +127,15 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
 
   @Override
   public OptionalLong bytesToCopy(NodeQueries nodeQueries) {
-    NodeQuery.ReadOnly query =
+    KafkaQuery.Layout query =
         new KafkaQuery.Layout(
             others.endpoints(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, MILLIS);
-    return nodeQueries.ask(others.queryHost(), query) instanceof Answer.Layout layout
-        ? OptionalLong.of(layout.partitions().stream().mapToLong(this::bytesToCopy).sum())
-        : OptionalLong.empty();
+    return nodeQueries
+        .ask(others.queryHost(), query)
+        .map(Answer.Layout::partitions)
+        .mapOrElse(
+            all -> OptionalLong.of(all.stream().mapToLong(this::bytesToCopy).sum()),
+            OptionalLong.empty());
   }
 
   private long bytesToCopy(PartitionLayout partition) {

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
@@ -274,12 +274,12 @@ public final class KafkaPhases {
       List<String> peers = peers();
       String address = "";
       for (String peer : peers) {
-        Answer answer = ServiceAddress.connect(broker.addresses(), peer, MILLIS, nodeQueries);
-        if (!(answer instanceof Answer.Text accepted)) {
-          String why = Verdict.closed(answer).why();
-          return new Verdict.NotYet(broker.endpoint() + " from " + peer + ": " + why);
+        QueryResult<ServiceAddress> accepted =
+            ServiceAddress.connect(broker.addresses(), peer, MILLIS, nodeQueries);
+        if (!accepted.isAnswered()) {
+          return new Verdict.NotYet(broker.endpoint() + " from " + peer + ": " + accepted.why());
         }
-        address = broker.listeners().scheme() + accepted.text();
+        address = broker.listeners().scheme() + accepted.answer();
       }
       return new Verdict.Pass(address + " from " + String.join(", ", peers));
     }

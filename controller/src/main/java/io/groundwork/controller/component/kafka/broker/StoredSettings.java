@@ -8,7 +8,6 @@ import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Launch;
@@ -207,13 +206,9 @@ public final class StoredSettings {
             .filter(each -> each.process().isListening())
             .map(Broker::id)
             .toList();
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS));
-    if (!(answer instanceof Answer.Settings settings)) {
-      throw new IOException(Verdict.closed(answer).why());
-    }
+    KafkaQuery.Settings query =
+        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS);
+    Answer.Settings settings = nodeQueries.ask(brokers.queryHost(), query).orThrow();
     Set<Answer.Setting> defaults = new HashSet<>();
     settings
         .byNode()

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -42,11 +41,9 @@ public final class TopicIdCheck {
       Map<String, String> znodes =
           zookeeper.read(brokers.queryHost(), List.of(TOPICS), 1, nodeQueries);
       for (Broker broker : concerned) {
-        Answer answer =
-            nodeQueries.ask(
-                broker.name(), new NodeQuery.TopicIds(broker.settings().logDirs(), MILLIS));
+        NodeQuery.TopicIds query = new NodeQuery.TopicIds(broker.settings().logDirs(), MILLIS);
         compare(
-            UnreadableException.expect(Answer.Tree.class, answer).data(),
+            UnreadableException.expect(nodeQueries.ask(broker.name(), query)).byTopic(),
             znodes,
             new HostCheck(findings, broker.name(), "topic-ids"));
       }

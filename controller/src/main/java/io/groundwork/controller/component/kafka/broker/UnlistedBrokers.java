@@ -3,12 +3,12 @@ package io.groundwork.controller.component.kafka.broker;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
@@ -33,9 +33,7 @@ public final class UnlistedBrokers {
     if (!brokers.isServing(planContext) || brokers.isNew(planContext)) {
       return;
     }
-    if (ask(brokers, nodeQueries) instanceof Answer.AssignedPartitions state) {
-      check(brokers, state, findings);
-    }
+    ask(brokers, nodeQueries).optional().ifPresent(state -> check(brokers, state, findings));
   }
 
   /** Returns the gate after the start of a cluster that the review could not ask. */
@@ -58,10 +56,7 @@ public final class UnlistedBrokers {
 
     @Override
     public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
-      Answer answer = ask(brokers, nodeQueries);
-      if (!(answer instanceof Answer.AssignedPartitions state)) {
-        throw new IOException(Verdict.closed(answer).why());
-      }
+      Answer.AssignedPartitions state = ask(brokers, nodeQueries).orThrow();
       Findings findings = new Findings();
       UnlistedBrokers.check(brokers, state, findings);
       return findings.all();
@@ -72,7 +67,8 @@ public final class UnlistedBrokers {
     return new BrokerSet(brokers.all().stream().map(Broker::id).toList(), true);
   }
 
-  private static Answer ask(Brokers brokers, NodeQueries nodeQueries) {
+  private static QueryResult<Answer.AssignedPartitions> ask(
+      Brokers brokers, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         brokers.queryHost(), new KafkaQuery.Assignments(brokers.source(), others(brokers), MILLIS));
   }

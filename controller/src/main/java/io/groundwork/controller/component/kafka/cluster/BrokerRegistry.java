@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.query.ClusterAnswer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +17,11 @@ public record BrokerRegistry(Map<Integer, List<String>> endpoints, @Nullable Int
   /** The znodes that hold it, below the chroot. */
   static final List<String> ZNODES = List.of("/brokers/ids", "/controller");
 
-  private static final String BROKER = "broker/";
-
   /** Reads the answer of brokers that run without ZooKeeper. */
-  static BrokerRegistry ofBrokers(Map<String, String> registry, String listener) {
+  static BrokerRegistry ofBrokers(ClusterAnswer.Registry registry, String listener) {
     Map<Integer, List<String>> endpoints = new TreeMap<>();
-    registry.forEach(
-        (name, value) -> {
-          if (name.startsWith(BROKER)) {
-            Integer id = Integer.valueOf(name.substring(BROKER.length()));
-            endpoints.put(id, List.of(listener + "://" + value));
-          }
-        });
-    String controller = registry.get("controller");
-    return new BrokerRegistry(endpoints, controller == null ? null : Integer.valueOf(controller));
+    registry.brokers().forEach((id, at) -> endpoints.put(id, List.of(listener + "://" + at)));
+    return new BrokerRegistry(endpoints, registry.controller());
   }
 
   /** Reads the {@link #ZNODES} with their children. */

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.NodeQueries;
@@ -68,8 +67,8 @@ public record BrokerStartupProgress(Broker broker) implements StartupProgress {
   /** Checks the port, which opens when the logs are loaded. */
   @Override
   public boolean isComplete(NodeQueries nodeQueries) {
-    NodeQuery.ReadOnly query =
+    NodeQuery.Connect query =
         new NodeQuery.Connect(broker.addresses().get(0).host(), broker.port(), MILLIS);
-    return nodeQueries.ask(broker.name(), query) instanceof Answer.Text;
+    return nodeQueries.ask(broker.name(), query).isAnswered();
   }
 }

@@ -1,10 +1,12 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
@@ -283,11 +285,13 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
     return isStatic() || all.stream().anyMatch(Controller::isCombined);
   }
 
-  /** Returns the query for the state of the quorum. */
-  public NodeQuery.ReadOnly quorum(int millis) {
-    return isStatic()
-        ? new KafkaQuery.StaticQuorum(servers(), millis)
-        : new KafkaQuery.Quorum(servers(), millis);
+  /** Reads the state of the quorum. */
+  public QueryResult<Answer.Quorum> quorum(int millis, NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        queryHost(),
+        isStatic()
+            ? new KafkaQuery.StaticQuorum(servers(), millis)
+            : new KafkaQuery.Quorum(servers(), millis));
   }
 
   /** Returns the addresses of the reachable controllers, separated by commas. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeChanges;
@@ -14,7 +15,7 @@ public interface KafkaStep extends Step {
   Brokers brokers();
 
   /** Returns a step that passes when Kafka has accepted a request. */
-  static Step of(Brokers brokers, String name, Duration timeout, NodeQuery query) {
+  static Step of(Brokers brokers, String name, Duration timeout, NodeQuery<Answer.Text> query) {
     return new AdminRequest(brokers, name, timeout, query);
   }
 
@@ -29,7 +30,7 @@ public interface KafkaStep extends Step {
   }
 
   /** Sends one request, which is answered with its proof. */
-  record AdminRequest(Brokers brokers, String name, Duration timeout, NodeQuery query)
+  record AdminRequest(Brokers brokers, String name, Duration timeout, NodeQuery<Answer.Text> query)
       implements KafkaStep {
 
     @Override

@@ -1,12 +1,12 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.shared.check.UncopiedData;
 import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.controller.report.Event.Finding;
@@ -176,20 +176,19 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
     if (wanted.size() < 2 || (process.isListening() && added().isEmpty())) {
       return Optional.empty();
     }
-    Answer answer = nodeQueries.ask(host.name(), new NodeQuery.Names(wanted, MILLIS));
-    if (!(answer instanceof Answer.Tree tree)) {
+    QueryResult<HostAnswer.Listings> result =
+        nodeQueries.ask(host.name(), new NodeQuery.Names(wanted, MILLIS));
+    if (!result.isAnswered()) {
       return process.isListening()
           ? Optional.of(
               refusal(
-                  "the content of the log directories is unknown: " + Verdict.closed(answer).why(),
+                  "the content of the log directories is unknown: " + result.why(),
                   "Repair the disk, or take its directory out of kafka.log_dirs."))
           : Optional.empty();
     }
     Map<String, List<String>> places = new TreeMap<>();
     for (String directory : wanted) {
-      tree.data()
-          .getOrDefault(directory, "")
-          .lines()
+      result.answer().names(directory).stream()
           .filter(PARTITION.asMatchPredicate())
           .forEach(name -> places.computeIfAbsent(name, key -> new ArrayList<>()).add(directory));
     }

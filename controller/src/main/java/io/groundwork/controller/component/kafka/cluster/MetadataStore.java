@@ -110,10 +110,10 @@ public sealed interface MetadataStore {
         String host, List<String> paths, int depth, NodeQueries nodeQueries)
         throws UnreadableException {
       List<String> roots = paths.stream().map(path -> chroot + path).toList();
-      Answer answer = nodeQueries.ask(host, new NodeQuery.ZkTree(servers, roots, depth, MILLIS));
+      NodeQuery.ZkTree query = new NodeQuery.ZkTree(servers, roots, depth, MILLIS);
       Map<String, String> znodes = new TreeMap<>();
-      UnreadableException.expect(Answer.Tree.class, answer)
-          .data()
+      UnreadableException.expect(nodeQueries.ask(host, query))
+          .byPath()
           .forEach((path, data) -> znodes.put(path.substring(chroot.length()), data));
       return znodes;
     }
@@ -164,10 +164,7 @@ public sealed interface MetadataStore {
       if (asked == null || reported >= 0) {
         return reported;
       }
-      return nodeQueries.ask(asked.queryHost(), asked.quorum(MILLIS))
-              instanceof Answer.Quorum quorum
-          ? quorum.leader()
-          : -1;
+      return asked.quorum(MILLIS, nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
     }
 
     @Override
@@ -178,11 +175,10 @@ public sealed interface MetadataStore {
     @Override
     public BrokerRegistry registry(Brokers brokers, NodeQueries nodeQueries)
         throws UnreadableException {
-      Answer answer =
-          nodeQueries.ask(brokers.queryHost(), new KafkaQuery.Registry(brokers.servers(), MILLIS));
+      KafkaQuery.Registry query = new KafkaQuery.Registry(brokers.servers(), MILLIS);
       BrokerRegistry registry =
           BrokerRegistry.ofBrokers(
-              UnreadableException.expect(Answer.Tree.class, answer).data(),
+              UnreadableException.expect(nodeQueries.ask(brokers.queryHost(), query)),
               brokers.all().get(0).listenerName());
       int active = controller(Objects.requireNonNullElse(registry.controller(), -1), nodeQueries);
       return new BrokerRegistry(registry.endpoints(), active < 0 ? null : active);

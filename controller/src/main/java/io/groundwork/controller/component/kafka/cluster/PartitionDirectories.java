@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.inventory.Host;
@@ -42,15 +42,14 @@ public record PartitionDirectories(List<String> unmarked, Set<String> names) {
   /** Reads the same for other directories of the host. */
   public static PartitionDirectories query(
       Host host, List<String> directories, NodeQueries nodeQueries) throws UnreadableException {
-    Answer answer = nodeQueries.ask(host.name(), new NodeQuery.Names(directories, MILLIS));
-    if (!(answer instanceof Answer.Tree tree)) {
-      throw unknown(
-          answer instanceof Answer.Failure failure ? failure.reason() : "unexpected answer");
-    }
+    HostAnswer.Listings listings =
+        nodeQueries
+            .ask(host.name(), new NodeQuery.Names(directories, MILLIS))
+            .orThrow(PartitionDirectories::unknown);
     List<String> bare = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (String directory : directories) {
-      List<String> own = tree.data().getOrDefault(directory, "").lines().toList();
+      List<String> own = listings.names(directory);
       names.addAll(own);
       if (!own.contains(META)) {
         bare.add(directory);

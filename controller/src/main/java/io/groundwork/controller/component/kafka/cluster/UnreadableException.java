@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Verdict;
 
 /** Thrown if the state of a cluster or of a host cannot be read now. */
@@ -15,11 +15,6 @@ public final class UnreadableException extends Exception {
     this(new Verdict.NotYet(why));
   }
 
-  /** Creates the exception for an answer that is not the expected one. */
-  public UnreadableException(Answer answer) {
-    this(Verdict.closed(answer));
-  }
-
   /** Creates the exception from the verdict that a gate should give. */
   public UnreadableException(Verdict closed) {
     super(closed.why());
@@ -27,13 +22,9 @@ public final class UnreadableException extends Exception {
     this.isPermanent = closed instanceof Verdict.Never;
   }
 
-  /** Returns the answer if it has the expected type. */
-  public static <A extends Answer> A expect(Class<A> type, Answer answer)
-      throws UnreadableException {
-    if (!type.isInstance(answer)) {
-      throw new UnreadableException(answer);
-    }
-    return type.cast(answer);
+  /** Returns the answer of a query that must have one. */
+  public static <A> A expect(QueryResult<A> result) throws UnreadableException {
+    return result.orThrow(why -> new UnreadableException(Verdict.closed(result)));
   }
 
   public String why() {

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.controller;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -58,7 +57,7 @@ public record AbsentControllers(Controllers controllers) {
             controllers.queryHost(),
             ControllerGate.CONNECT_MILLIS,
             nodeQueries)
-        instanceof Answer.Text;
+        .isAnswered();
   }
 
   private boolean hasMajority() {

@@ -30,9 +30,9 @@ public record ActiveController(Controllers controllers) implements ControllerGat
 
   /** Returns the host of the active controller's own process; null if none is known. */
   public @Nullable String activeHost(NodeQueries nodeQueries) {
-    Answer answer = nodeQueries.ask(controllers.queryHost(), controllers.quorum(MILLIS));
+    int leader = controllers.quorum(MILLIS, nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
     return controllers.separate().stream()
-        .filter(each -> answer instanceof Answer.Quorum quorum && quorum.leader() == each.id())
+        .filter(each -> leader == each.id())
         .map(Controller::name)
         .findFirst()
         .orElse(null);

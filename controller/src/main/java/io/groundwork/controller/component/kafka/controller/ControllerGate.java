@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -55,10 +56,10 @@ interface ControllerGate extends Gate {
   /** Reads the state of the controllers and evaluates it. All gates send the same query. */
   static Verdict evaluate(
       Controllers controllers, NodeQueries nodeQueries, Function<Answer.Quorum, Verdict> judge) {
-    Answer answer = nodeQueries.ask(controllers.queryHost(), controllers.quorum(MILLIS));
-    return answer instanceof Answer.Quorum quorum
-        ? judge.apply(quorum)
-        : new AbsentControllers(controllers).explain(Verdict.closed(answer), nodeQueries);
+    QueryResult<Answer.Quorum> quorum = controllers.quorum(MILLIS, nodeQueries);
+    return quorum.isAnswered()
+        ? judge.apply(quorum.answer())
+        : new AbsentControllers(controllers).explain(Verdict.closed(quorum), nodeQueries);
   }
 
   /**
@@ -66,10 +67,9 @@ interface ControllerGate extends Gate {
    * addition to its progress, because a process that has just ended may still count as caught up.
    */
   static String silence(Controller controller, NodeQueries nodeQueries) {
-    Answer answer =
-        ServiceAddress.connect(
-            controller.addresses(), controller.name(), CONNECT_MILLIS, nodeQueries);
-    return answer instanceof Answer.Text ? "" : Verdict.closed(answer).why();
+    return ServiceAddress.connect(
+            controller.addresses(), controller.name(), CONNECT_MILLIS, nodeQueries)
+        .why();
   }
 
   /** Checks whether a controller has the newest metadata. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.controller;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
@@ -61,12 +62,10 @@ public record ControllerRecovery(Host host, @Nullable Controllers others, Metada
     if (known || others == null) {
       return host;
     }
-    if (nodeQueries.ask(others.queryHost(), others.quorum(ControllerGate.MILLIS))
-        instanceof Answer.Quorum quorum) {
-      for (QuorumMember voter : quorum.voters()) {
-        if (Controllers.isAt(voter.endpoint(), host)) {
-          return MemberIds.withId(host, Controllers.NAME, voter.id());
-        }
+    QueryResult<Answer.Quorum> quorum = others.quorum(ControllerGate.MILLIS, nodeQueries);
+    for (QuorumMember voter : quorum.map(Answer.Quorum::voters).orElse(List.of())) {
+      if (Controllers.isAt(voter.endpoint(), host)) {
+        return MemberIds.withId(host, Controllers.NAME, voter.id());
       }
     }
     return host;

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -39,10 +38,9 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
 
   /** Returns the id of the active controller; -1 if there is none or it is unknown. */
   int activeController(NodeQueries nodeQueries) {
-    NodeQuery.ReadOnly query = controllers.quorum(ControllerGate.MILLIS);
-    return nodeQueries.ask(controllers.queryHost(), query) instanceof Answer.Quorum quorum
-        ? quorum.leader()
-        : -1;
+    return controllers
+        .quorum(ControllerGate.MILLIS, nodeQueries)
+        .mapOrElse(Answer.Quorum::leader, -1);
   }
 
   @Override
@@ -176,8 +174,9 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     if (controllers.reachable().stream().noneMatch(c -> c.process().isListening())) {
       return false;
     }
-    NodeQuery.ReadOnly query = controllers.quorum(ControllerGate.MILLIS);
-    if (!(nodeQueries.ask(controllers.queryHost(), query) instanceof Answer.Quorum quorum)) {
+    Answer.Quorum quorum =
+        controllers.quorum(ControllerGate.MILLIS, nodeQueries).optional().orElse(null);
+    if (quorum == null) {
       return false;
     }
     List<Integer> gone = empty.stream().map(Controller::id).toList();

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -48,12 +48,12 @@ record PortAnswersFromPeers(PlanContext planContext, Controller controller) impl
     List<String> peers = peers();
     String address = "";
     for (String peer : peers) {
-      Answer answer = ServiceAddress.connect(controller.addresses(), peer, MILLIS, nodeQueries);
-      if (!(answer instanceof Answer.Text accepted)) {
-        return new Verdict.NotYet(
-            controller.endpoint() + " from " + peer + ": " + Verdict.closed(answer).why());
+      QueryResult<ServiceAddress> accepted =
+          ServiceAddress.connect(controller.addresses(), peer, MILLIS, nodeQueries);
+      if (!accepted.isAnswered()) {
+        return new Verdict.NotYet(controller.endpoint() + " from " + peer + ": " + accepted.why());
       }
-      address = controller.listeners().scheme() + accepted.text();
+      address = controller.listeners().scheme() + accepted.answer();
     }
     return new Verdict.Pass(address + " from " + String.join(", ", peers));
   }

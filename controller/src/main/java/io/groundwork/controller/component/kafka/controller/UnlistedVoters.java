@@ -7,7 +7,6 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
@@ -21,8 +20,12 @@ record UnlistedVoters(Controllers controllers) implements DeferredCheck {
   private static final int MILLIS = 4000;
 
   void review(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    if (canDiffer(planContext) && isRunning() && ask(nodeQueries) instanceof Answer.Quorum quorum) {
-      compare(quorum).forEach(findings::add);
+    if (canDiffer(planContext) && isRunning()) {
+      controllers
+          .quorum(MILLIS, nodeQueries)
+          .map(this::compare)
+          .orElse(List.of())
+          .forEach(findings::add);
     }
   }
 
@@ -57,15 +60,7 @@ record UnlistedVoters(Controllers controllers) implements DeferredCheck {
 
   @Override
   public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
-    Answer answer = ask(nodeQueries);
-    if (!(answer instanceof Answer.Quorum quorum)) {
-      throw new IOException(Verdict.closed(answer).why());
-    }
-    return compare(quorum);
-  }
-
-  private Answer ask(NodeQueries nodeQueries) {
-    return nodeQueries.ask(controllers.queryHost(), controllers.quorum(MILLIS));
+    return compare(controllers.quorum(MILLIS, nodeQueries).orThrow());
   }
 
   private List<Finding> compare(Answer.Quorum quorum) {

@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.IpAddresses;
@@ -183,12 +183,11 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
   private Map<String, String> storedVoters(NodeQueries nodeQueries) {
     String directory =
         controllers.controllerOn(controllers.queryHost()).process().metadataDirectory();
-    return directory != null
-            && nodeQueries.ask(
-                    controllers.queryHost(), new KafkaQuery.StoredVoters(directory, MILLIS))
-                instanceof Answer.Tree tree
-        ? tree.data()
-        : Map.of();
+    return directory == null
+        ? Map.of()
+        : nodeQueries
+            .ask(controllers.queryHost(), new KafkaQuery.StoredVoters(directory, MILLIS))
+            .mapOrElse(ClusterAnswer.Voters::addresses, Map.of());
   }
 
   /** Refuses an inventory that has lost a voter: its host, its role, or its id. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.logins;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -108,14 +109,14 @@ public record KerberosChecks(BrokerLogins logins) {
     List<String> failures = new ArrayList<>();
     for (String each : settings.kdcs()) {
       ServiceAddress kdc = KerberosRealm.kdc(each).orElseThrow();
-      Answer answer =
+      QueryResult<Answer.Numeric> seconds =
           nodeQueries.ask(
               logins.broker().name(),
               new LoginQuery.KdcClock(kdc.host(), kdc.port(), settings.realm(), CLOCK_MILLIS));
-      if (answer instanceof Answer.Text seconds) {
-        return Long.parseLong(seconds.text());
+      if (seconds.isAnswered()) {
+        return seconds.answer().value();
       }
-      failures.add(Verdict.closed(answer).why());
+      failures.add(seconds.why());
     }
     throw new IOException("no KDC answers: " + String.join("; ", failures));
   }

@@ -67,14 +67,16 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
 
   private Verdict tokens(NodeTrials nodeTrials) {
     OAuthSettings oauth = logins.provider().settings();
-    Answer forged =
+    return Verdict.of(
         nodeTrials.attempt(
             host(),
             new LoginQuery.ForgedTokens(
-                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), MILLIS));
-    if (!(forged instanceof Answer.Text refusal)) {
-      return Verdict.closed(forged);
-    }
+                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), MILLIS)),
+        refusal -> realToken(refusal, nodeTrials));
+  }
+
+  private Verdict realToken(Answer.Text refusal, NodeTrials nodeTrials) {
+    OAuthSettings oauth = logins.provider().settings();
     String refused = "an unsigned and a foreign token are refused; ";
     ProviderAnswers provider = new ProviderAnswers(logins);
     Verdict keys = provider.check(nodeTrials);
@@ -91,7 +93,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     try {
       request =
           new LoginQuery.TokenRequest(
-              logins.provider().tokenEndpoint(provider.trust(), p -> nodeTrials.ask(host(), p)),
+              logins.provider().tokenEndpoint(provider.trust(), p -> nodeTrials.send(host(), p)),
               provider.trust(),
               client.id(),
               client.secret().reveal(),
@@ -99,10 +101,9 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     } catch (IOException e) {
       return untried(refused + "no real one was tried: " + e.getMessage());
     }
-    Answer real = nodeTrials.attempt(host(), new LoginQuery.RealToken(address(), request, MILLIS));
-    return real instanceof Answer.Text proof
-        ? new Verdict.Pass(refused + proof.text())
-        : Verdict.closed(real);
+    return Verdict.of(
+        nodeTrials.attempt(host(), new LoginQuery.RealToken(address(), request, MILLIS)),
+        proof -> new Verdict.Pass(refused + proof.text()));
   }
 
   private Verdict ticket(NodeTrials nodeTrials) {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.LoginQuery.ProviderTrust;
-import io.groundwork.controller.component.Verdict;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.pki.Certificates;
@@ -106,10 +106,8 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
   /** Returns the texts of a JSON document by name. Those at its top hide those further in. */
   private static Map<String, String> members(String url, ProviderTrust trust, DocumentReader reader)
       throws IOException {
-    Answer answer = reader.read(new LoginQuery.Document(url, trust, MILLIS));
-    if (!(answer instanceof Answer.Text document)) {
-      throw new IOException(Verdict.closed(answer).why());
-    }
+    LoginQuery.Document query = new LoginQuery.Document(url, trust, MILLIS);
+    Answer.Text document = QueryResult.of(query, reader.read(query)).orThrow();
     Map<String, String> members = new HashMap<>();
     try (JsonParser json = JSON.createParser(document.text())) {
       while (json.nextToken() != null) {

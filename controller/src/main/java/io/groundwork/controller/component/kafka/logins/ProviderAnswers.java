@@ -112,7 +112,7 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     try {
-      String keys = logins.provider().findKeys(trust(), page -> nodeQueries.ask(host(), page));
+      String keys = logins.provider().findKeys(trust(), page -> nodeQueries.send(host(), page));
       return new Verdict.Pass("keys at " + keys);
     } catch (IOException e) {
       return new Verdict.NotYet("no keys from the OAuth provider: " + e.getMessage());

@@ -28,18 +28,16 @@ record ContentPages(Brokers brokers, NodeQueries nodeQueries) {
 
   /** Returns the brokers' settings, the quotas, users and rights, by their descriptions. */
   Map<String, String> cluster() throws UnreadableException {
-    return ask(Answer.Tree.class, new Contents(brokers.servers(), MILLIS)).data();
+    return ask(new Contents(brokers.servers(), MILLIS)).byDescription();
   }
 
   MigrationAnswer.Names names() throws UnreadableException {
-    return ask(
-        MigrationAnswer.Names.class, new MigrationQuery.ListNames(brokers.servers(), MILLIS));
+    return ask(new MigrationQuery.ListNames(brokers.servers(), MILLIS));
   }
 
   /** Returns those of a page of topics that exist, and their settings, by their descriptions. */
   Map<String, String> topics(List<String> page) throws UnreadableException {
-    return ask(Answer.Tree.class, new MigrationQuery.Topics(brokers.servers(), page, MILLIS))
-        .data();
+    return ask(new MigrationQuery.Topics(brokers.servers(), page, MILLIS)).byDescription();
   }
 
   /**
@@ -53,9 +51,7 @@ record ContentPages(Brokers brokers, NodeQueries nodeQueries) {
     for (int from = 0; from < groups.size(); ) {
       List<String> asked = groups.subList(from, Math.min(groups.size(), from + GROUPS));
       List<GroupOffsets> page =
-          ask(
-                  MigrationAnswer.OffsetPage.class,
-                  new MigrationQuery.Offsets(brokers.servers(), asked, names.partitions(), MILLIS))
+          ask(new MigrationQuery.Offsets(brokers.servers(), asked, names.partitions(), MILLIS))
               .groups();
       if (page.isEmpty()) {
         throw new UnreadableException(
@@ -86,8 +82,7 @@ record ContentPages(Brokers brokers, NodeQueries nodeQueries) {
         : Optional.empty();
   }
 
-  private <A extends Answer> A ask(Class<A> type, NodeQuery.ReadOnly query)
-      throws UnreadableException {
-    return UnreadableException.expect(type, nodeQueries.ask(brokers.queryHost(), query));
+  private <A extends Answer> A ask(NodeQuery.ReadOnly<A> query) throws UnreadableException {
+    return UnreadableException.expect(nodeQueries.ask(brokers.queryHost(), query));
   }
 }

@@ -4,13 +4,13 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
@@ -111,9 +111,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
         continue;
       }
       String reply =
-          srvr != null && nodeQueries.ask(host.name(), srvr) instanceof Answer.Text text
-              ? text.text()
-              : "";
+          srvr == null ? "" : nodeQueries.ask(host.name(), srvr).mapOrElse(Answer.Text::text, "");
       Matcher connections = CONNECTIONS.matcher(reply);
       if (srvr != null && connections.find()) {
         int clients = Integer.parseInt(connections.group(1)) - 1; // The question is one, too.
@@ -133,18 +131,18 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
       return hasBegun || members.stream().noneMatch(this::runs) ? null : "it has no quorum";
     }
     String cluster = String.join(",", StorageFormat.clusterIds(planContext));
-    Answer others =
+    QueryResult<Answer.Text> others =
         nodeQueries.ask(
             brokers.queryHost(),
             new MigrationQuery.OtherZnodes(
                 String.join(",", serving), cluster, MetadataStore.MILLIS));
-    if (others instanceof Answer.Text paths) {
-      return paths.text().isEmpty()
+    if (others.isAnswered()) {
+      return others.answer().text().isEmpty()
           ? null
           : "it has data besides Kafka's, in "
-              + LogDirectoryChange.some(List.of(paths.text().split(",", -1)));
+              + LogDirectoryChange.some(List.of(others.answer().text().split(",", -1)));
     }
-    return Verdict.closed(others).why();
+    return others.why();
   }
 
   private NodeQuery.@Nullable Srvr srvr(Host host) {

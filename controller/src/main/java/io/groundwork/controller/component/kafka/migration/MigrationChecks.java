@@ -230,15 +230,15 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
             .filter(each -> each.process().isListening())
             .map(Broker::id)
             .toList();
-    if (ids.isEmpty()
-        || !(nodeQueries.ask(
-                brokers.queryHost(),
-                new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS))
-            instanceof Answer.Settings settings)) {
+    if (ids.isEmpty()) {
       return;
     }
-    settings
-        .byNode()
+    KafkaQuery.Settings query =
+        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS);
+    nodeQueries
+        .ask(brokers.queryHost(), query)
+        .map(Answer.Settings::byNode)
+        .orElse(Map.of())
         .forEach(
             (id, values) ->
                 values.stream()

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.migration;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationAnswer.ZooKeeperProgress;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.State;
 import io.groundwork.controller.component.NodeQueries;
@@ -13,8 +14,6 @@ import io.groundwork.controller.component.kafka.cluster.MetadataStore.InZooKeepe
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +31,6 @@ record MigrationRecords(InZooKeeper ensemble, String queryHost, List<Controller>
    * @param lastChange offset of the last change; -1 if that is long ago
    */
   record ControllerLog(Controller controller, @Nullable State state, long lastChange) {}
-
-  /**
-   * What ZooKeeper says.
-   *
-   * @param offset the place in the controllers' log that it has reached; -1 before the copy, and
-   *     empty if it knows no migration
-   * @param brokers ids of the brokers that are registered there
-   */
-  record ZooKeeperProgress(OptionalLong offset, String brokers) {}
 
   static MigrationRecords of(PlanContext planContext, Brokers brokers) {
     List<Controller> controllers =
@@ -67,30 +57,18 @@ record MigrationRecords(InZooKeeper ensemble, String queryHost, List<Controller>
   List<ControllerLog> logs(NodeQueries nodeQueries) throws UnreadableException {
     List<ControllerLog> logs = new ArrayList<>();
     for (Controller controller : controllers) {
-      Answer answer =
-          nodeQueries.ask(
-              controller.name(),
-              new MigrationQuery.Log(controller.settings().dataDir(), LOG_MILLIS));
-      Map<String, String> found = UnreadableException.expect(Answer.Tree.class, answer).data();
-      String state = found.get(MigrationQuery.Log.STATE);
-      logs.add(
-          new ControllerLog(
-              controller,
-              state == null ? null : State.valueOf(state),
-              Long.parseLong(found.getOrDefault(MigrationQuery.Log.LAST_CHANGE, "-1"))));
+      MigrationQuery.Log query =
+          new MigrationQuery.Log(controller.settings().dataDir(), LOG_MILLIS);
+      MigrationAnswer.LogState log =
+          UnreadableException.expect(nodeQueries.ask(controller.name(), query));
+      logs.add(new ControllerLog(controller, log.state(), log.lastChange()));
     }
     return logs;
   }
 
   ZooKeeperProgress zookeeper(NodeQueries nodeQueries) throws UnreadableException {
-    Answer answer =
-        nodeQueries.ask(
-            queryHost,
-            new MigrationQuery.Znodes(ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS));
-    Map<String, String> found = UnreadableException.expect(Answer.Tree.class, answer).data();
-    String offset = found.get(MigrationQuery.Znodes.OFFSET);
-    return new ZooKeeperProgress(
-        offset == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(offset)),
-        found.getOrDefault(MigrationQuery.Znodes.BROKERS, ""));
+    MigrationQuery.Znodes query =
+        new MigrationQuery.Znodes(ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS);
+    return UnreadableException.expect(nodeQueries.ask(queryHost, query));
   }
 }

@@ -1,12 +1,10 @@
 package io.groundwork.controller.component.kafka.moves;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
@@ -50,12 +48,9 @@ record ReplicaCounts(
     if (names.isEmpty()) {
       return NONE;
     }
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(), new TopicQuery.Describe(brokers.servers(), names, true, MILLIS));
-    if (!(answer instanceof TopicAnswer.Topics topics)) {
-      throw new UnreadableException(Verdict.closed(answer).why());
-    }
+    TopicQuery.Describe query = new TopicQuery.Describe(brokers.servers(), names, true, MILLIS);
+    TopicAnswer.Topics topics =
+        nodeQueries.ask(brokers.queryHost(), query).orThrow(UnreadableException::new);
     ReplicaCounts counts =
         new ReplicaCounts(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new ArrayList<>());
     topics
@@ -122,7 +117,7 @@ record ReplicaCounts(
     return withSpare.isEmpty()
         ? now
         : (host, query) ->
-            now.ask(
+            now.send(
                 host, query instanceof KafkaQuery.Partitions asked ? namingSpare(asked) : query);
   }
 

@@ -1,13 +1,12 @@
 package io.groundwork.controller.component.kafka.ownership;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -167,14 +166,12 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
 
   /** Returns the principals that have a password or an ACL in the cluster, and are not listed. */
   private Set<String> removedPrincipals(NodeQueries nodeQueries) throws IOException {
-    Answer answer =
-        nodeQueries.ask(
-            asked.queryHost(), new KafkaQuery.Accounts(asked.servers(), "", Map.of(), MILLIS));
-    if (!(answer instanceof Answer.Tree present)) {
-      throw new IOException("the accounts cannot be read: " + Verdict.closed(answer).why());
-    }
+    ClusterAnswer.Accounts present =
+        nodeQueries
+            .ask(asked.queryHost(), new KafkaQuery.Accounts(asked.servers(), "", Map.of(), MILLIS))
+            .orThrow(why -> new IOException("the accounts cannot be read: " + why));
     Set<String> principals = new TreeSet<>();
-    for (String entry : present.data().keySet()) {
+    for (String entry : present.states().keySet()) {
       principals.add(
           entry.replaceFirst(" may .*", "").replaceFirst("^" + KafkaQuery.Accounts.USER, ""));
     }

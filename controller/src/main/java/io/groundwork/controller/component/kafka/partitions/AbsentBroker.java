@@ -1,7 +1,8 @@
 package io.groundwork.controller.component.kafka.partitions;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -22,11 +23,12 @@ final class AbsentBroker {
    * @param seen how its absence shows
    */
   static Verdict verdict(Broker broker, String seen, NodeQueries nodeQueries) {
-    Answer unit = nodeQueries.ask(broker.name(), new NodeQuery.UnitWork(Broker.UNIT, MILLIS));
+    QueryResult<HostAnswer.UnitActivity> unit =
+        nodeQueries.ask(broker.name(), new NodeQuery.UnitWork(Broker.UNIT, MILLIS));
     boolean staysAway =
-        unit instanceof Answer.Tree state
-            ? Long.parseLong(state.data().getOrDefault("seconds", "0")) >= STOPPED_SECONDS
-            : unit instanceof Answer.Failure failure && failure.permanent();
+        unit.mapOrElse(
+            state -> state.downSeconds() != null && state.downSeconds() >= STOPPED_SECONDS,
+            unit.isFailed());
     String why = "broker " + broker.id() + " on " + broker.name() + " is away: " + seen;
     return staysAway
         ? new Verdict.Never(why + ". Bring it back, then run the same command again.")

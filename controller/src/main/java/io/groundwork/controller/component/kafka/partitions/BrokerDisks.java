@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.partitions;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.LogDirectories;
 import io.groundwork.agent.query.LogDirectories.LogDirectory;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.ReplicaQuery;
@@ -52,7 +51,6 @@ public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
   static List<LogDirectory> directories(Brokers brokers, int id, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-            LogDirectories.class,
             nodeQueries.ask(
                 brokers.queryHost(), new ReplicaQuery.Directories(brokers.servers(), id, MILLIS)))
         .all();
@@ -62,7 +60,6 @@ public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
   public static List<Answer.Disk> disks(Broker broker, List<String> paths, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-            Answer.Disks.class,
             nodeQueries.ask(broker.name(), new NodeQuery.DiskUsage(paths, MILLIS)))
         .disks();
   }
@@ -70,7 +67,6 @@ public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
   static Map<String, Long> deletedBytes(Broker broker, List<String> paths, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-            Answer.Sizes.class,
             nodeQueries.ask(broker.name(), new NodeQuery.DeletedReplicas(paths, MILLIS)))
         .bytes();
   }

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafka.partitions;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -149,10 +149,11 @@ public record BrokersCanStop(Brokers brokers, Set<Integer> stopping) implements 
       if (stopping.contains(broker.id()) || !state.isRegistered(broker.id())) {
         continue;
       }
-      if (ServiceAddress.connect(
-              broker.addresses(), brokers.queryHost(), CONNECT_MILLIS, nodeQueries)
-          instanceof Answer.Failure failure) {
-        return "broker " + broker.id() + " on " + broker.name() + ": " + failure.reason();
+      QueryResult<?> connection =
+          ServiceAddress.connect(
+              broker.addresses(), brokers.queryHost(), CONNECT_MILLIS, nodeQueries);
+      if (!connection.isAnswered()) {
+        return "broker " + broker.id() + " on " + broker.name() + ": " + connection.why();
       }
     }
     return "";

@@ -1,12 +1,11 @@
 package io.groundwork.controller.component.kafka.partitions;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConsumerGroups;
 import io.groundwork.agent.query.ConsumerGroups.Group;
 import io.groundwork.agent.query.ConsumerGroups.Some;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.report.Event.Level;
@@ -35,12 +34,13 @@ public final class ConsumerLag {
     if (brokers.reachable().stream().noneMatch(broker -> broker.process().isListening())) {
       return List.of();
     }
-    Answer answer =
+    QueryResult<ConsumerGroups> result =
         nodeQueries.ask(
             brokers.queryHost(), new KafkaQuery.Groups(brokers.servers(), SHOWN, MILLIS));
-    if (!(answer instanceof ConsumerGroups groups)) {
-      return List.of(line(LAG, Level.WARNING, "unknown: " + Verdict.closed(answer).why()));
+    if (!result.isAnswered()) {
+      return List.of(line(LAG, Level.WARNING, "unknown: " + result.why()));
     }
+    ConsumerGroups groups = result.answer();
     List<StatusLine> lines = new ArrayList<>(List.of(line(LAG, Level.PASS, behind(groups))));
     if (groups.unread().count() > 0) {
       lines.add(

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
@@ -65,7 +66,6 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
       // Not the assignments: they count the last known replica of an offline partition as in sync.
       Answer.Layout layout =
           UnreadableException.expect(
-              Answer.Layout.class,
               nodeChanges.ask(
                   brokers.queryHost(),
                   new KafkaQuery.Layout(
@@ -94,12 +94,12 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
                     new PartitionMove(
                         each.topic(), each.number(), each.replicas(), each.replicas()))
             .toList();
-    Answer answer =
+    QueryResult<Answer.Text> answer =
         nodeChanges.change(
             brokers.queryHost(), new KafkaQuery.ElectLeaders(brokers.endpoints(), unmoved, MILLIS));
     return new Verdict.NotYet(
         "offline: "
             + LogDirectoryChange.some(offline)
-            + (answer instanceof Answer.Failure failure ? "; " + failure.reason() : ""));
+            + (answer.isAnswered() ? "" : "; " + answer.why()));
   }
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.partitions;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.LiveChecks;
@@ -13,6 +14,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -43,11 +45,12 @@ public record OfflineDirectories(Brokers brokers) {
     if (running.isEmpty()) {
       return;
     }
-    Answer answer = ask(running, MILLIS, nodeQueries);
-    if (!(answer instanceof Answer.OfflineDirectories offline)) {
-      findings.add(LiveChecks.noAnswer(null, SUBJECT, Verdict.closed(answer).why()));
+    QueryResult<Answer.OfflineDirectories> result = ask(running, MILLIS, nodeQueries);
+    if (!result.isAnswered()) {
+      findings.add(LiveChecks.noAnswer(null, SUBJECT, result.why()));
       return;
     }
+    Answer.OfflineDirectories offline = result.answer();
     for (int id : running) {
       Broker broker = brokers.withId(id);
       if (!offline.byBroker().containsKey(id)) {
@@ -70,11 +73,10 @@ public record OfflineDirectories(Brokers brokers) {
     List<Broker> running =
         brokers.reachable().stream().filter(each -> each.process().isListening()).toList();
     List<Integer> ids = running.stream().map(Broker::id).toList();
-    if (!(ask(ids, GATE_MILLIS, nodeQueries) instanceof Answer.OfflineDirectories offline)) {
-      return; // The check of the topics says that the brokers do not answer.
-    }
+    // Without an answer, the check of the topics says that the brokers do not answer.
+    Map<Integer, List<String>> offline = known(ids, nodeQueries);
     for (Broker broker : running) {
-      for (String directory : offline.byBroker().getOrDefault(broker.id(), List.of())) {
+      for (String directory : offline.getOrDefault(broker.id(), List.of())) {
         if (broker.settings().logDirs().contains(directory)) {
           new HostCheck(findings, broker.name(), CHECK)
               .warning(
@@ -109,21 +111,25 @@ public record OfflineDirectories(Brokers brokers) {
             .distinct()
             .sorted()
             .toList();
-    if (!behind.isEmpty()
-        && ask(behind, GATE_MILLIS, nodeQueries) instanceof Answer.OfflineDirectories offline) {
-      for (int id : behind) {
-        List<String> directories = offline.byBroker().getOrDefault(id, List.of());
-        if (!directories.isEmpty()) {
-          Broker broker = brokers.withId(id);
-          return new Verdict.Never(
-              seen(broker, directories.get(0)) + "; " + why + ". " + action(broker));
-        }
+    Map<Integer, List<String>> offline = behind.isEmpty() ? Map.of() : known(behind, nodeQueries);
+    for (int id : behind) {
+      List<String> directories = offline.getOrDefault(id, List.of());
+      if (!directories.isEmpty()) {
+        Broker broker = brokers.withId(id);
+        return new Verdict.Never(
+            seen(broker, directories.get(0)) + "; " + why + ". " + action(broker));
       }
     }
     return new Verdict.NotYet(why);
   }
 
-  private Answer ask(List<Integer> ids, int millis, NodeQueries nodeQueries) {
+  /** Returns the offline directories by broker; none if the brokers do not answer. */
+  private Map<Integer, List<String>> known(List<Integer> ids, NodeQueries nodeQueries) {
+    return ask(ids, GATE_MILLIS, nodeQueries).mapOrElse(all -> all.byBroker(), Map.of());
+  }
+
+  private QueryResult<Answer.OfflineDirectories> ask(
+      List<Integer> ids, int millis, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         brokers.queryHost(), new KafkaQuery.OfflineDirectories(brokers.servers(), ids, millis));
   }
@@ -137,11 +143,10 @@ public record OfflineDirectories(Brokers brokers) {
    * Returns the ids of the running brokers with an offline directory; none if they do not answer.
    */
   public Set<Integer> among(List<Integer> ids, NodeQueries nodeQueries) {
-    return ask(ids, GATE_MILLIS, nodeQueries) instanceof Answer.OfflineDirectories offline
-        ? ids.stream()
-            .filter(id -> !offline.byBroker().getOrDefault(id, List.of()).isEmpty())
-            .collect(Collectors.toSet())
-        : Set.of();
+    Map<Integer, List<String>> offline = known(ids, nodeQueries);
+    return ids.stream()
+        .filter(id -> !offline.getOrDefault(id, List.of()).isEmpty())
+        .collect(Collectors.toSet());
   }
 
   private static String seen(Broker broker, String directory) {

@@ -18,7 +18,6 @@ public final class PartitionAssignments {
   public static Answer.AssignedPartitions read(
       Brokers brokers, BrokerSet on, NodeQueries nodeQueries) throws UnreadableException {
     return UnreadableException.expect(
-        Answer.AssignedPartitions.class,
         nodeQueries.ask(
             brokers.queryHost(), new KafkaQuery.Assignments(brokers.source(), on, MILLIS)));
   }

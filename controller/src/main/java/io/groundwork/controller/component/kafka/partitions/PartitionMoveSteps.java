@@ -179,7 +179,6 @@ public final class PartitionMoveSteps {
   private Answer.Layout layout(List<String> topics, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-        Answer.Layout.class,
         nodeQueries.ask(queryHost(), new KafkaQuery.Layout(endpoints(), topics, MILLIS)));
   }
 
@@ -205,7 +204,7 @@ public final class PartitionMoveSteps {
         "preferred leaders lead", new KafkaQuery.ElectLeaders(endpoints(), moves, MILLIS));
   }
 
-  private Step request(String name, KafkaQuery query) {
+  private Step request(String name, KafkaQuery<Answer.Text> query) {
     return KafkaStep.of(brokers, name, PATIENCE, query);
   }
 

@@ -63,8 +63,7 @@ public record PartitionStatus(Answer.Partitions counted, boolean hasController) 
     KafkaQuery.Partitions query =
         new KafkaQuery.Partitions(brokers.source(), apart, named, minimums, NAMES, MILLIS);
     Answer.Partitions counted =
-        UnreadableException.expect(
-            Answer.Partitions.class, nodeQueries.ask(brokers.queryHost(), query));
+        UnreadableException.expect(nodeQueries.ask(brokers.queryHost(), query));
     return new PartitionStatus(
         counted,
         store.isActive(

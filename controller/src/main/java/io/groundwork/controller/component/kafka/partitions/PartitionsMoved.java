@@ -58,12 +58,12 @@ record PartitionsMoved(
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     List<String> topics = moves.stream().map(PartitionMove::topic).distinct().sorted().toList();
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(), new KafkaQuery.Layout(brokers.endpoints(), topics, MILLIS));
-    if (!(answer instanceof Answer.Layout layout)) {
-      return Verdict.closed(answer);
-    }
+    KafkaQuery.Layout query = new KafkaQuery.Layout(brokers.endpoints(), topics, MILLIS);
+    return Verdict.of(
+        nodeQueries.ask(brokers.queryHost(), query), layout -> evaluate(layout, nodeQueries));
+  }
+
+  private Verdict evaluate(Answer.Layout layout, NodeQueries nodeQueries) {
     told.accept(layout);
     Map<String, PartitionLayout> held = new HashMap<>();
     layout.partitions().forEach(each -> held.put(each.toString(), each));

@@ -83,7 +83,6 @@ public record ReplicaSteps(Brokers brokers) {
   /** Reads what {@link #throttleStep} has set, also in an earlier run. */
   public Answer.Throttled throttles(NodeQueries nodeQueries) throws UnreadableException {
     return UnreadableException.expect(
-        Answer.Throttled.class,
         nodeQueries.ask(
             brokers.queryHost(),
             new ReplicaQuery.ReadOwnThrottles(brokers.servers(), READ_MILLIS)));

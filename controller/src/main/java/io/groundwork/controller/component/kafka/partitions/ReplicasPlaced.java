@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.partitions;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LogDirectories.LogDirectory;
 import io.groundwork.agent.query.LogDirectories.StoredReplica;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.ReplicaPlace;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.controller.component.NodeChanges;
@@ -91,11 +92,11 @@ public record ReplicasPlaced(
   private Verdict request(
       List<ReplicaPlace> unrequested, List<ReplicaPlace> moving, NodeChanges nodeChanges) {
     if (!unrequested.isEmpty()) {
-      Answer answer =
+      QueryResult<Answer.Text> result =
           nodeChanges.change(
               brokers.queryHost(), new ReplicaQuery.Place(brokers.servers(), unrequested, MILLIS));
-      if (!(answer instanceof Answer.Text)) {
-        return Verdict.closed(answer);
+      if (!result.isAnswered()) {
+        return Verdict.closed(result);
       }
     }
     return new Verdict.NotYet(

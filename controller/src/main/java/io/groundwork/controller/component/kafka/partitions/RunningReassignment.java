@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.partitions;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery.Reassignments;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -38,18 +38,17 @@ public final class RunningReassignment {
     if (brokers.reachable().stream().noneMatch(broker -> broker.process().isListening())) {
       return Optional.empty();
     }
-    Answer answer =
-        nodeQueries.ask(brokers.queryHost(), new Reassignments(brokers.servers(), MILLIS));
-    if (!(answer instanceof Answer.Tree moves) || moves.data().isEmpty()) {
-      return Optional.empty();
-    }
-    String throttle = moves.data().get(Reassignments.THROTTLE);
-    return Optional.of(
-        "a reassignment is running (partitions: "
-            + moves.data().get(Reassignments.COUNT)
-            + ", such as "
-            + moves.data().get(Reassignments.EXAMPLES)
-            + "), "
-            + (throttle == null ? "without a throttle" : "throttled to " + throttle + " bytes/s"));
+    return nodeQueries
+        .ask(brokers.queryHost(), new Reassignments(brokers.servers(), MILLIS))
+        .optional()
+        .filter(moves -> moves.count() > 0)
+        .map(RunningReassignment::describe);
+  }
+
+  private static String describe(ClusterAnswer.Reassignments moves) {
+    Long rate = moves.throttle();
+    String throttle = rate == null ? "without a throttle" : "throttled to " + rate + " bytes/s";
+    return "a reassignment is running (partitions: %s, such as %s), %s"
+        .formatted(moves.count(), moves.examples(), throttle);
   }
 }

@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.kafka.process;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
@@ -55,18 +55,18 @@ public final class FeatureDowngrade {
     if (!isOlder && !leavesKafka3) {
       return List.of();
     }
-    Answer answer =
+    QueryResult<ClusterAnswer.Settings> settings =
         nodeQueries.ask(
             brokers.queryHost(), new KafkaQuery.ClusterSettings(brokers.servers(), MILLIS));
-    if (!(answer instanceof Answer.Tree settings)) {
+    if (!settings.isAnswered()) {
       return List.of(
           finding(
-              "the features of the cluster cannot be read: " + Verdict.closed(answer).why(),
+              "the features of the cluster cannot be read: " + settings.why(),
               "Kafka " + wanted + " may not know them, and would then stop at its start",
               "Run the command again when the brokers answer."));
     }
-    String level = settings.data().getOrDefault(KafkaFeatures.METADATA, "0");
-    if (leavesKafka3 && Integer.parseInt(level) < KafkaFeatures.LEAST_OF_KAFKA_4) {
+    int level = settings.answer().level(KafkaFeatures.METADATA);
+    if (leavesKafka3 && level < KafkaFeatures.LEAST_OF_KAFKA_4) {
       return List.of(
           finding(
               "the cluster still uses features from before Kafka 3.3 (metadata.version "
@@ -77,7 +77,7 @@ public final class FeatureDowngrade {
                   + brokers.reachable().get(0).addresses().get(0)
                   + " upgrade --metadata 3.3"));
     }
-    String release = KafkaFeatures.releaseWith(Integer.parseInt(level));
+    String release = KafkaFeatures.releaseWith(level);
     return release == null || wanted.compareTo(Version.parse(release)) >= 0
         ? List.of()
         : List.of(

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
@@ -60,10 +61,11 @@ public record ListenersTrusted(Broker broker) implements Gate {
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     String copy = ServiceStartRecord.copyPath(Broker.UNIT, Broker.PROPERTIES);
-    Answer read = nodeQueries.ask(host(), new NodeQuery.ConfigurationText(copy, MILLIS));
-    if (!(read instanceof Answer.Text started)) {
-      return Verdict.closed(read);
-    }
+    NodeQuery.ConfigurationText query = new NodeQuery.ConfigurationText(copy, MILLIS);
+    return Verdict.of(nodeQueries.ask(host(), query), started -> check(started, nodeQueries));
+  }
+
+  private Verdict check(Answer.Text started, NodeQueries nodeQueries) {
     Map<String, String> properties = StartedProperties.parse(started.text());
     KeptListeners listeners = new KeptListeners(properties);
     List<String> proofs = new ArrayList<>();
@@ -80,15 +82,15 @@ public record ListenersTrusted(Broker broker) implements Gate {
         proofs.add(named + " not tried: Java accepts no certificate for such a name");
         continue;
       }
-      Answer answer =
+      QueryResult<Answer.Text> expiry =
           nodeQueries.ask(
               host(),
               new NodeQuery.TlsClient(at.host(), at.port(), named.host(), authority, MILLIS));
-      if (answer instanceof Answer.Text expiry) {
-        proofs.add(named + " until " + expiry.text());
+      if (expiry.isAnswered()) {
+        proofs.add(named + " until " + expiry.answer().text());
       } else {
         return new Verdict.NotYet(
-            "listener " + bound.name() + " as " + named + ": " + Verdict.closed(answer).why());
+            "listener " + bound.name() + " as " + named + ": " + expiry.why());
       }
     }
     return new Verdict.Pass(proofs.isEmpty() ? "no encrypted listener" : String.join(", ", proofs));

@@ -12,7 +12,8 @@ public final class ClusterTopics {
 
   /** Returns a reader that asks from the cluster's query host. */
   public static TopicReader reader(Brokers brokers, NodeQueries nodeQueries) {
-    return new TopicReader(brokers.servers(), query -> nodeQueries.ask(brokers.queryHost(), query));
+    return new TopicReader(
+        brokers.servers(), query -> nodeQueries.send(brokers.queryHost(), query));
   }
 
   /** Returns the verdict of a gate whose reader has failed. It does not wait after a refusal. */

@@ -2,10 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.mirror.ClusterLogin;
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState;
-import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -35,11 +32,9 @@ public record ConnectorsInKafka(Brokers brokers) {
     Facts facts = brokers.brokerOn(brokers.queryHost()).process().facts();
     String libraries =
         TarballService.home(ProgramDirectory.of(facts, Broker.NAME), "current") + "/libs";
-    Answer answer =
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new MirrorQuery.ReadConfigTopic(
-                ClusterLogin.ofMember(brokers.servers()), topic, libraries, MILLIS));
-    return MirrorAnswer.require(answer, ConnectAnswer.Connectors.class).byName();
+    MirrorQuery.ReadConfigTopic query =
+        new MirrorQuery.ReadConfigTopic(
+            ClusterLogin.ofMember(brokers.servers()), topic, libraries, MILLIS);
+    return nodeQueries.ask(brokers.queryHost(), query).orThrow().byName();
   }
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafkaconnect.cluster;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -173,16 +174,17 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
   }
 
   /** Asks it wherever it answers now. If it does not, returns the first failure. */
-  public Answer ask(NodeQueries nodeQueries, Function<RestEndpoint, NodeQuery.ReadOnly> query) {
+  public <A extends Answer> QueryResult<A> ask(
+      NodeQueries nodeQueries, Function<RestEndpoint, NodeQuery.ReadOnly<A>> query) {
     return ask(at -> nodeQueries.ask(name(), query.apply(at)));
   }
 
   /** Does the same with any way of asking. */
-  public Answer ask(Function<RestEndpoint, Answer> question) {
-    Answer answer = question.apply(endpoint());
-    if (answer instanceof Answer.Failure && endpoints().size() > 1) {
-      Answer former = question.apply(runningEndpoint());
-      return former instanceof Answer.Failure ? answer : former;
+  public <A> QueryResult<A> ask(Function<RestEndpoint, QueryResult<A>> question) {
+    QueryResult<A> answer = question.apply(endpoint());
+    if (!answer.isAnswered() && endpoints().size() > 1) {
+      QueryResult<A> former = question.apply(runningEndpoint());
+      return former.isAnswered() ? former : answer;
     }
     return answer;
   }

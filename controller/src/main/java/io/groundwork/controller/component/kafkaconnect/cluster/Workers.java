@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
@@ -91,15 +91,16 @@ public record Workers(
   }
 
   /** Returns the connectors as the first worker that answers knows them, or the last failure. */
-  public Answer connectors(NodeQueries nodeQueries) {
-    Answer answer = new Answer.Failure("no worker can be reached", false);
+  public QueryResult<ConnectAnswer.Connectors> connectors(NodeQueries nodeQueries) {
+    QueryResult<ConnectAnswer.Connectors> result =
+        new QueryResult.NotYet<>("no worker can be reached");
     for (Worker worker : reachable) {
-      answer = worker.ask(nodeQueries, at -> new ConnectQuery.Connectors(at, Worker.MILLIS));
-      if (answer instanceof ConnectAnswer.Connectors) {
+      result = worker.ask(nodeQueries, at -> new ConnectQuery.Connectors(at, Worker.MILLIS));
+      if (result.isAnswered()) {
         break;
       }
     }
-    return answer;
+    return result;
   }
 
   public List<Gate.Suspect> suspects() {

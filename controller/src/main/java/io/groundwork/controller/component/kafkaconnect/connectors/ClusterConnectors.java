@@ -1,12 +1,11 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import java.io.IOException;
@@ -39,12 +38,12 @@ public record ClusterConnectors(
             .toList();
     for (Worker worker : runningFirst) {
       for (RestEndpoint port : worker.endpoints()) {
-        Answer answer =
+        QueryResult<ConnectAnswer.Connectors> result =
             nodeQueries.ask(worker.name(), new ConnectQuery.Connectors(port, Worker.MILLIS));
-        if (answer instanceof ConnectAnswer.Connectors all) {
-          return new ClusterConnectors(worker.name(), port, all.byName());
+        if (result.isAnswered()) {
+          return new ClusterConnectors(worker.name(), port, result.answer().byName());
         }
-        reasons.add(Verdict.closed(answer).why());
+        reasons.add(result.why());
       }
     }
     throw new IOException(reasons.toString());

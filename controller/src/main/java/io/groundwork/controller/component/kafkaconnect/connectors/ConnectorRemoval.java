@@ -3,11 +3,11 @@ package io.groundwork.controller.component.kafkaconnect.connectors;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.report.Format;
@@ -93,12 +93,13 @@ public record ConnectorRemoval(Workers workers, String name) {
     boolean mayHaveFile = ConnectorValidation.NAME.matcher(name).matches();
     for (Worker worker : mayHaveFile ? workers.reachable() : List.<Worker>of()) {
       String path = SecretsFile.path(name);
-      Answer answer = nodeQueries.ask(worker.name(), new NodeQuery.ConfigurationText(path, MILLIS));
-      if (answer instanceof Answer.Text content) {
+      QueryResult<Answer.Text> content =
+          nodeQueries.ask(worker.name(), new NodeQuery.ConfigurationText(path, MILLIS));
+      if (content.isAnswered()) {
         // With any other content, a copy would be kept.
-        files.put(worker.name(), List.of(new File.Reverted(path, content.text())));
-      } else if (Verdict.closed(answer) instanceof Verdict.NotYet lost) {
-        throw new IOException(worker.name() + ": " + lost.why());
+        files.put(worker.name(), List.of(new File.Reverted(path, content.answer().text())));
+      } else if (!content.isFailed()) {
+        throw new IOException(worker.name() + ": " + content.why());
       }
     }
     return new Phase(Worker.NAME, "Remove", files);

@@ -1,16 +1,15 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectAnswer.Plugin;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.plugins.UsedClass;
@@ -106,21 +105,23 @@ public final class ConnectorReview {
       ConnectorState state = cluster.byName().get(each.wanted().name());
       if (!changed.contains(each)
           && state != null
-          && state.hasReached(ConnectorState.Target.RUNNING, true)
-          && verdict(each, cluster) instanceof ConnectAnswer.Validation verdict
-          && !verdict.errors().isEmpty()) {
-        findings.add(
-            Finding.warning(
-                null,
-                CHECK,
-                each.wanted() + " runs, but may fail when its worker restarts",
-                verdict.objections(each.stored()).get(0),
-                "First correct " + each.wanted().place() + ", or the system that it names."));
+          && state.hasReached(ConnectorState.Target.RUNNING, true)) {
+        QueryResult<ConnectAnswer.Validation> verdict = verdict(each, cluster);
+        if (verdict.matches(answer -> !answer.errors().isEmpty())) {
+          findings.add(
+              Finding.warning(
+                  null,
+                  CHECK,
+                  each.wanted() + " runs, but may fail when its worker restarts",
+                  verdict.answer().objections(each.stored()).get(0),
+                  "First correct " + each.wanted().place() + ", or the system that it names."));
+        }
       }
     }
   }
 
-  private Answer verdict(PlannedConnector planned, ClusterConnectors cluster) {
+  private QueryResult<ConnectAnswer.Validation> verdict(
+      PlannedConnector planned, ClusterConnectors cluster) {
     return nodeQueries.ask(
         cluster.host(),
         new ConnectQuery.Validate(cluster.port(), planned.clear(), VALIDATE_MILLIS));
@@ -187,25 +188,24 @@ public final class ConnectorReview {
   }
 
   private Optional<List<String>> classes(ClusterConnectors cluster) {
-    Answer answer =
-        nodeQueries.ask(cluster.host(), new ConnectQuery.Plugins(cluster.port(), LIST_MILLIS));
-    return answer instanceof ConnectAnswer.Plugins plugins
-        ? Optional.of(
-            plugins.all().stream().filter(Plugin::isConnector).map(Plugin::className).toList())
-        : Optional.empty();
+    return nodeQueries
+        .ask(cluster.host(), new ConnectQuery.Plugins(cluster.port(), LIST_MILLIS))
+        .map(ConnectAnswer.Plugins::all)
+        .map(all -> all.stream().filter(Plugin::isConnector).map(Plugin::className).toList())
+        .optional();
   }
 
   private void validate(
       PlannedConnector planned, ClusterConnectors cluster, boolean changesPlugins) {
     WantedConnector wanted = planned.wanted();
-    Answer answer = verdict(planned, cluster);
-    if (!(answer instanceof ConnectAnswer.Validation verdict)) {
+    QueryResult<ConnectAnswer.Validation> verdict = verdict(planned, cluster);
+    if (!verdict.isAnswered()) {
       findings.add(
           Finding.error(
               null,
               CHECK,
               wanted + ": its class has not finished the validation",
-              Verdict.closed(answer).why(),
+              verdict.why(),
               "Check that "
                   + cluster.host()
                   + " reaches the systems that "
@@ -213,7 +213,7 @@ public final class ConnectorReview {
                   + " names."));
       return;
     }
-    List<String> objections = verdict.objections(planned.stored());
+    List<String> objections = verdict.answer().objections(planned.stored());
     if (objections.isEmpty()) {
       findings.addNote(wanted + ": validated by its plug-in");
     } else if (changesPlugins && objections.stream().anyMatch(MISSING_CLASS.asPredicate())) {

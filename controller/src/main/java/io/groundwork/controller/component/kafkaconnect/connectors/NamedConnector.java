@@ -1,12 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.ConnectorState.Target;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
@@ -45,23 +45,19 @@ public record NamedConnector(ClusterConnectors cluster, String name) {
     return new Attempt(
         "connector deleted",
         changes -> {
-          Answer deleted =
+          QueryResult<Answer.Text> deleted =
               changes.change(cluster.host(), new ConnectQuery.Delete(cluster.port(), name, MILLIS));
-          if (!(deleted instanceof Answer.Text)) {
-            return Verdict.closed(deleted);
-          }
-          Answer answer =
-              changes.ask(cluster.host(), new ConnectQuery.Connectors(cluster.port(), MILLIS));
-          if (!(answer instanceof ConnectAnswer.Connectors all)) {
-            return Verdict.closed(answer);
-          }
-          return all.byName().containsKey(name)
-              ? new Verdict.NotYet(name + " is still listed")
-              : new Verdict.Pass("the cluster has no connector " + name);
+          ConnectQuery.Connectors list = new ConnectQuery.Connectors(cluster.port(), MILLIS);
+          return Verdict.of(
+              deleted.flatMap(proof -> changes.ask(cluster.host(), list)),
+              all ->
+                  all.byName().containsKey(name)
+                      ? new Verdict.NotYet(name + " is still listed")
+                      : new Verdict.Pass("the cluster has no connector " + name));
         });
   }
 
-  private Step request(String result, NodeQuery query) {
+  private Step request(String result, NodeQuery<Answer.Text> query) {
     return new Attempt(result, changes -> Verdict.ofText(changes.change(cluster.host(), query)));
   }
 

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
@@ -65,7 +66,7 @@ record ConnectorRetirement(Workers workers, String connector) implements Step {
     if (state == null) {
       return new Verdict.Pass("there is none");
     }
-    NodeQuery change;
+    NodeQuery<Answer.Text> change;
     if (!state.isRetired()) {
       Map<String, String> settings = new TreeMap<>(state.settings());
       settings.put(ConnectorState.RETIRED, "true");
@@ -82,11 +83,11 @@ record ConnectorRetirement(Workers workers, String connector) implements Step {
           ? new Verdict.Pass(state.describe())
           : new Verdict.NotYet("its tasks are stopping");
     }
-    Answer answer = nodeChanges.change(cluster.host(), change);
-    if (answer instanceof Answer.Text && change instanceof ConnectQuery.SetState) {
+    QueryResult<Answer.Text> result = nodeChanges.change(cluster.host(), change);
+    if (result.isAnswered() && change instanceof ConnectQuery.SetState) {
       // Each further request would make the workers rebalance again. The next attempt reads the
       // result.
-      Answer unused =
+      QueryResult<?> unused =
           nodeChanges.ask(
               cluster.host(),
               new ConnectQuery.Await(
@@ -98,8 +99,8 @@ record ConnectorRetirement(Workers workers, String connector) implements Step {
                   FOLLOW_MILLIS,
                   FOLLOW_MILLIS));
     }
-    return answer instanceof Answer.Text
+    return result.isAnswered()
         ? new Verdict.NotYet("it is " + state.describe())
-        : Verdict.closed(answer);
+        : Verdict.closed(result);
   }
 }

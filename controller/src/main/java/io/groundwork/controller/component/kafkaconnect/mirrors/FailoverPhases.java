@@ -128,9 +128,7 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
       return new Verdict.NotYet(
           Mirror.messages(backlog.messages()) + " left in " + backlog.topics());
     }
-    var flaws =
-        MirrorAnswer.require(mirror.compare(stored, nodeQueries), MirrorAnswer.Readiness.class)
-            .flaws();
+    var flaws = mirror.compare(stored, nodeQueries).orThrow().flaws();
     for (MirrorAnswer.Flaw flaw :
         List.of(MirrorAnswer.Flaw.TOPIC_RECREATED, MirrorAnswer.Flaw.COPY_DELETED)) {
       if (flaws.containsKey(flaw)) {
@@ -169,10 +167,9 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
         nodeQueries -> {
           for (List<GroupPosition> page : pages) {
             Answer.Text unused =
-                MirrorAnswer.require(
-                    nodeQueries.ask(
-                        mirror.host(), new MirrorQuery.CheckPositions(target, page, Mirror.MILLIS)),
-                    Answer.Text.class);
+                nodeQueries
+                    .ask(mirror.host(), new MirrorQuery.CheckPositions(target, page, Mirror.MILLIS))
+                    .orThrow();
           }
           return new Verdict.Pass(Format.count(positions.size(), "offset") + " as set");
         };

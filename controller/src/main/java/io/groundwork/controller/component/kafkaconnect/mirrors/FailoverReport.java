@@ -27,8 +27,7 @@ public record FailoverReport(String name, Failover failover) {
       throws IOException {
     Mirror mirror = listed.as(installed, failover.outcome().excluded());
     String servers = mirror.route().source().servers();
-    MirrorAnswer.Source source =
-        MirrorAnswer.require(mirror.readSource(nodeQueries), MirrorAnswer.Source.class);
+    MirrorAnswer.Source source = mirror.readSource(nodeQueries).orThrow();
     if (!installed.stored().origin().is(source.clusterId(), servers)) {
       throw new IOException("another cluster answers at " + servers);
     }

@@ -7,10 +7,10 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.KafkaMirror;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
@@ -135,11 +135,12 @@ public final class Mirror {
         workers.queried().runningEndpoint(), workers.queried().home() + "/libs");
   }
 
-  Answer readSource(NodeQueries nodeQueries) {
-    return readSourceAt(route.source().servers(), nodeQueries);
+  QueryResult<MirrorAnswer.Source> readSource(NodeQueries nodeQueries) {
+    return readSourceAt(route.source().servers(), nodeQueries)
+        .flatMap(MirrorAnswer.Contact::source);
   }
 
-  Answer readSourceAt(String servers, NodeQueries nodeQueries) {
+  QueryResult<MirrorAnswer.Contact> readSourceAt(String servers, NodeQueries nodeQueries) {
     ClusterLogin login = new ClusterLogin(servers, route.source().properties());
     return nodeQueries.ask(host(), new MirrorQuery.ReadSource(login, selection(), SOURCE_MILLIS));
   }
@@ -157,7 +158,7 @@ public final class Mirror {
     return standby(nodeQueries).stored(name());
   }
 
-  Answer compare(MirrorRecord stored, NodeQueries nodeQueries) {
+  QueryResult<MirrorAnswer.Readiness> compare(MirrorRecord stored, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         host(), new MirrorQuery.Compare(route, site(), stored.topicIds(), MILLIS));
   }
@@ -180,12 +181,11 @@ public final class Mirror {
   }
 
   private List<GroupPosition> pages(
-      Function<String, NodeQuery.ReadOnly> query, NodeQueries nodeQueries) throws IOException {
+      Function<String, NodeQuery.ReadOnly<MirrorAnswer.Positions>> query, NodeQueries nodeQueries)
+      throws IOException {
     List<GroupPosition> all = new ArrayList<>();
     for (String from = ""; from != null; ) {
-      MirrorAnswer.Positions page =
-          MirrorAnswer.require(
-              nodeQueries.ask(host(), query.apply(from)), MirrorAnswer.Positions.class);
+      MirrorAnswer.Positions page = nodeQueries.ask(host(), query.apply(from)).orThrow();
       all.addAll(page.all());
       from = page.next();
     }
@@ -194,16 +194,13 @@ public final class Mirror {
 
   /** Looks at the clients of both clusters twice, this far apart. */
   public MirrorAnswer.Clients clients(Duration apart, NodeQueries nodeQueries) throws IOException {
-    return MirrorAnswer.require(
-        nodeQueries.ask(
-            host(), new MirrorQuery.WatchClients(route, (int) apart.toMillis(), MILLIS)),
-        MirrorAnswer.Clients.class);
+    return nodeQueries
+        .ask(host(), new MirrorQuery.WatchClients(route, (int) apart.toMillis(), MILLIS))
+        .orThrow();
   }
 
   public MirrorAnswer.Backlog backlog(NodeQueries nodeQueries) throws IOException {
-    return MirrorAnswer.require(
-        nodeQueries.ask(host(), new MirrorQuery.ReadBacklog(route, site(), MILLIS)),
-        MirrorAnswer.Backlog.class);
+    return nodeQueries.ask(host(), new MirrorQuery.ReadBacklog(route, site(), MILLIS)).orThrow();
   }
 
   /** Counts what the source has after the last message that the stopped mirror has copied. */
@@ -213,12 +210,12 @@ public final class Mirror {
   }
 
   public MirrorAnswer.Copies copies(Duration watched, NodeQueries nodeQueries) throws IOException {
-    return MirrorAnswer.require(
-        nodeQueries.ask(
+    return nodeQueries
+        .ask(
             host(),
             new MirrorQuery.ReadCopies(
-                route.target(), selection(), site().libraries(), (int) watched.toMillis(), MILLIS)),
-        MirrorAnswer.Copies.class);
+                route.target(), selection(), site().libraries(), (int) watched.toMillis(), MILLIS))
+        .orThrow();
   }
 
   /** Formats a number of messages: 1 message, 100,000 messages. */

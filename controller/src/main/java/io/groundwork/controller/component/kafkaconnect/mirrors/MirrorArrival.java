@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.MirrorRecord;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
@@ -46,15 +45,12 @@ record MirrorArrival(Mirror mirror) implements Gate {
       if (stored == null || stored.failover() != null) {
         return new Verdict.Pass(stored == null ? "not installed by this run" : "has failed over");
       }
-      Answer.Text clock =
-          MirrorAnswer.require(
-              nodeQueries.ask(mirror.host(), new NodeQuery.Clock(Mirror.MILLIS)),
-              Answer.Text.class);
-      if (Math.abs(Long.parseLong(clock.text()) - stored.createdMillis()) > PATIENCE.toMillis()) {
+      long now =
+          nodeQueries.ask(mirror.host(), new NodeQuery.Clock(Mirror.MILLIS)).orThrow().value();
+      if (Math.abs(now - stored.createdMillis()) > PATIENCE.toMillis()) {
         return new Verdict.Pass("installed; 'groundwork status' shows how far it is behind");
       }
-      MirrorAnswer.Readiness found =
-          MirrorAnswer.require(mirror.compare(stored, nodeQueries), MirrorAnswer.Readiness.class);
+      MirrorAnswer.Readiness found = mirror.compare(stored, nodeQueries).orThrow();
       boolean hasArrived =
           found.backlog().millis() <= mirror.listed().settings().maxLag().duration().toMillis()
               && !found.flaws().containsKey(MirrorAnswer.Flaw.TOPIC_MISSING)

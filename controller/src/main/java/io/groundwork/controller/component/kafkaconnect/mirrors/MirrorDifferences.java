@@ -6,8 +6,8 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.agent.mirror.MirrorRecord.Origin;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
@@ -159,20 +159,21 @@ public final class MirrorDifferences {
         || (earlier != null && earlier.kind() == Kind.GONE)) {
       return;
     }
-    Answer answer = mirror.readSource(nodeQueries);
-    boolean isSource =
-        answer instanceof MirrorAnswer.Source source && origin.is(source.clusterId(), servers);
+    QueryResult<MirrorAnswer.Source> answer = mirror.readSource(nodeQueries);
+    boolean isSource = answer.matches(source -> origin.is(source.clusterId(), servers));
     String why;
-    if (answer instanceof MirrorAnswer.Source && !isSource) {
+    if (answer.isAnswered() && !isSource) {
       why = "another cluster answers there";
     } else if (kind == Kind.GONE) {
-      if (mirror.readSourceAt(origin.servers(), nodeQueries) instanceof MirrorAnswer.Silence silence
-          && (hasSameProtocol || !silence.isListening())) {
+      if (mirror
+          .readSourceAt(origin.servers(), nodeQueries)
+          .matches(
+              it -> it.silence().filter(s -> hasSameProtocol || !s.isListening()).isPresent())) {
         return;
       }
       why = "the installed source is not gone, and its clients may still write there";
     } else if (!isSource) {
-      why = "the source cannot be read that way: " + MirrorAnswer.whyNot(answer);
+      why = "the source cannot be read that way: " + answer.why();
     } else if (protocol.equals(PLAINTEXT) && !hasSameProtocol) {
       why = "writing would not be denied in the source";
     } else {

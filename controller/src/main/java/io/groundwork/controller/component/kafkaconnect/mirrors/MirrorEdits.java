@@ -8,10 +8,9 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.mirror.WriteBlock;
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.accounts.ClusterBlocks;
@@ -22,6 +21,7 @@ import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
@@ -34,19 +34,16 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
         ClusterTopics.canBeRead(mirror.workers().brokers()) ? readTarget() : null;
     MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
     if (stored != null && stored.failover() != null) {
-      if (!mirror.workers().running().isEmpty()
-          && mirror.workers().connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
-        checkStillStopped(present.byName());
-      }
+      presentConnectors().ifPresent(this::checkStillStopped);
       return;
     }
-    Answer answer = mirror.readSource(nodeQueries);
-    MirrorAnswer.Source source = answer instanceof MirrorAnswer.Source found ? found : null;
+    QueryResult<MirrorAnswer.Source> answer = mirror.readSource(nodeQueries);
+    MirrorAnswer.Source source = answer.optional().orElse(null);
     if (source == null) {
       boolean isNew =
           target == null ? !mirror.workers().queried().started().exists() : stored == null;
       reportUnread(
-          answer,
+          answer.why(),
           isNew
               || (stored != null
                   && !stored.origin().servers().equals(mirror.route().source().servers())));
@@ -68,11 +65,8 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
    * @throws IOException if the cluster does not answer
    */
   public void checkAfterStart(Map<String, ConnectorState> present) throws IOException {
-    MirrorRecord stored =
-        MirrorAnswer.require(
-                mirror.standby(nodeQueries).target(mirror.selection()), MirrorAnswer.Target.class)
-            .mirrors()
-            .get(mirror.name());
+    MirrorAnswer.Target target = mirror.standby(nodeQueries).target(mirror.selection()).orThrow();
+    MirrorRecord stored = target.mirrors().get(mirror.name());
     ConnectorState messages = present.get(mirror.selection().messagesConnector());
     if (stored != null && stored.failover() != null) {
       checkStillStopped(present);
@@ -85,8 +79,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
   private MirrorAnswer.@Nullable Target readTarget() {
     StandbyQueries standby = mirror.standby(nodeQueries);
     try {
-      MirrorAnswer.Target target =
-          MirrorAnswer.require(standby.target(mirror.selection()), MirrorAnswer.Target.class);
+      MirrorAnswer.Target target = standby.target(mirror.selection()).orThrow();
       return DeletedRecord.isPossible(mirror.name(), target)
           ? DeletedRecord.replace(mirror.route(), target, messagesConnector(), standby::target)
           : target;
@@ -125,9 +118,9 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
 
   /** Returns null if there is none. A worker has it at hand. */
   private @Nullable MirrorConnector messagesConnector() {
-    if (!mirror.workers().running().isEmpty()
-        && mirror.workers().connectors(nodeQueries) instanceof ConnectAnswer.Connectors present) {
-      ConnectorState connector = present.byName().get(mirror.selection().messagesConnector());
+    Optional<Map<String, ConnectorState>> present = presentConnectors();
+    if (present.isPresent()) {
+      ConnectorState connector = present.get().get(mirror.selection().messagesConnector());
       return connector == null ? null : MirrorConnector.of(connector.settings());
     }
     try {
@@ -146,22 +139,22 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     }
   }
 
+  /** Returns the connectors as a worker knows them; empty if none answers. */
+  private Optional<Map<String, ConnectorState>> presentConnectors() {
+    return mirror.workers().running().isEmpty()
+        ? Optional.empty()
+        : mirror.workers().connectors(nodeQueries).map(all -> all.byName()).optional();
+  }
+
   /** A standby must stay changeable while its source is away. */
-  private void reportUnread(Answer answer, boolean isNeeded) {
+  private void reportUnread(String why, boolean isNeeded) {
     String seen = "mirror " + mirror.name() + ": " + mirror.host() + " cannot read the source";
     String next =
         "Check that the source runs, that its firewall lets the workers in, and "
             + mirror.listed().place()
             + ".from.";
     findings.add(
-        new Finding(
-            null,
-            CHECK,
-            isNeeded ? Level.ERROR : Level.WARNING,
-            seen,
-            MirrorAnswer.whyNot(answer),
-            next,
-            false));
+        new Finding(null, CHECK, isNeeded ? Level.ERROR : Level.WARNING, seen, why, next, false));
   }
 
   /** Its connectors carry the mark that keeps them stopped; a new one would not have it. */

@@ -3,11 +3,11 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.NameSample;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorAnswer.Flaw;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafkaconnect.cluster.MirrorSettings;
 import io.groundwork.controller.report.Event.Finding;
@@ -66,15 +66,18 @@ public final class MirrorReadiness {
 
   /** Returns the reason against a fail-over without the source: that it answers. */
   public List<Finding> beforeFailoverWithoutSource() {
-    Answer answer = mirror.readSource(nodeQueries);
-    if (answer instanceof MirrorAnswer.Silence silence) {
+    QueryResult<MirrorAnswer.Contact> answer =
+        mirror.readSourceAt(mirror.route().source().servers(), nodeQueries);
+    MirrorAnswer.Silence silence =
+        answer.optional().flatMap(MirrorAnswer.Contact::silence).orElse(null);
+    if (silence != null) {
       add(Level.PASS, "the source is gone: " + silence.why(), "", "");
     } else {
       add(
           Level.ERROR,
-          answer instanceof MirrorAnswer.Source
+          answer.isAnswered()
               ? "the source still answers at " + mirror.route().source().servers()
-              : "the source is not known to be gone: " + MirrorAnswer.whyNot(answer),
+              : "the source is not known to be gone: " + answer.why(),
           "its clients may still write there, and --gone would lose their messages",
           "Run 'groundwork failover "
               + mirror.name()
@@ -125,30 +128,29 @@ public final class MirrorReadiness {
   }
 
   private void compare(MirrorRecord stored, Level ofLag) throws IOException {
-    Answer answer = mirror.readSource(nodeQueries);
-    if (!(answer instanceof MirrorAnswer.Source source)) {
+    QueryResult<MirrorAnswer.Source> source = mirror.readSource(nodeQueries);
+    if (!source.isAnswered()) {
       add(
           Level.ERROR,
           "the source cannot be read",
-          MirrorAnswer.whyNot(answer),
+          source.why(),
           "Check the source and the network. If it is lost, run 'groundwork failover "
               + mirror.name()
               + " --gone'.");
       return;
     }
-    if (!stored.origin().is(source.clusterId(), mirror.route().source().servers())) {
+    if (!stored.origin().is(source.answer().clusterId(), mirror.route().source().servers())) {
       add(
           Level.ERROR,
           "the source is now the cluster "
-              + source.clusterId()
+              + source.answer().clusterId()
               + ", and was "
               + stored.origin().clusterId(),
           "the messages of both mix",
           startAgain());
       return;
     }
-    MirrorAnswer.Readiness readiness =
-        MirrorAnswer.require(mirror.compare(stored, nodeQueries), MirrorAnswer.Readiness.class);
+    MirrorAnswer.Readiness readiness = mirror.compare(stored, nodeQueries).orThrow();
     MirrorSettings.LagLimit limit = mirror.listed().settings().maxLag();
     if (readiness.backlog().millis() > limit.duration().toMillis()) {
       add(
@@ -255,19 +257,19 @@ public final class MirrorReadiness {
     if (source != null) {
       rights = SourceRights.listed(source, mirror.listed().settings().from().user());
     } else {
-      Answer answer =
+      QueryResult<MirrorAnswer.Rights> read =
           nodeQueries.ask(
               mirror.host(),
               new MirrorQuery.ReadRights(
                   mirror.route().source(), mirror.selection(), Mirror.MILLIS));
-      if (!(answer instanceof MirrorAnswer.Rights read)) {
+      if (!read.isAnswered()) {
         warn(
             "the users and rights of the source cannot be compared",
-            MirrorAnswer.whyNot(answer),
+            read.why(),
             "Allow the mirror's user to describe the cluster there, or compare them yourself.");
         return;
       }
-      rights = read.all();
+      rights = read.answer().all();
       if (rights.size() >= MirrorAnswer.Rights.MOST) {
         warn(
             "only " + rights.size() + " rights of the source are compared",

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.MirrorRecord;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeChanges;
@@ -13,7 +14,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A change of one of a mirror's clusters that is a single request. */
-record MirrorStep(String name, String host, NodeQuery query) implements Step {
+record MirrorStep(String name, String host, NodeQuery<Answer.Text> query) implements Step {
   @Override
   public String component() {
     return Worker.NAME;

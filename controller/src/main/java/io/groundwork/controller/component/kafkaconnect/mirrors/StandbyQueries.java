@@ -10,6 +10,7 @@ import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
@@ -26,28 +27,23 @@ import java.util.Optional;
 record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
   private static final int TARGET_MILLIS = 20_000;
 
-  Answer target(MirrorSelection selection) {
+  QueryResult<MirrorAnswer.Target> target(MirrorSelection selection) {
     return ask(new MirrorQuery.ReadTarget(member(), selection, TARGET_MILLIS));
   }
 
   /** Returns the record of a mirror; empty before its first install. */
   Optional<MirrorRecord> stored(String name) throws IOException {
-    return Optional.ofNullable(
-        MirrorAnswer.require(target(MirrorSelection.named(name)), MirrorAnswer.Target.class)
-            .mirrors()
-            .get(name));
+    return Optional.ofNullable(target(MirrorSelection.named(name)).orThrow().mirrors().get(name));
   }
 
   MirrorAnswer.Connectors connectors(String name) throws IOException {
-    return MirrorAnswer.require(
-        ask(
-            new MirrorQuery.ReadConnectors(
-                member(),
-                MirrorSelection.named(name),
-                WorkerTopic.CONFIGS.topic(),
-                libraries(),
-                Mirror.MILLIS)),
-        MirrorAnswer.Connectors.class);
+    return ask(new MirrorQuery.ReadConnectors(
+            member(),
+            MirrorSelection.named(name),
+            WorkerTopic.CONFIGS.topic(),
+            libraries(),
+            Mirror.MILLIS))
+        .orThrow();
   }
 
   /**
@@ -58,22 +54,19 @@ record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
    */
   NameSample ownMessages(MirrorSelection wanted, MirrorSelection copied) throws IOException {
     ConnectAnswer.Offsets positions =
-        MirrorAnswer.require(
-            workers
-                .queried()
-                .ask(
-                    nodeQueries,
-                    at -> new ConnectQuery.Offsets(at, wanted.messagesConnector(), Mirror.MILLIS)),
-            ConnectAnswer.Offsets.class);
-    return MirrorAnswer.require(
-            ask(
-                new MirrorQuery.FindOwnMessages(
-                    member(), wanted, copied, positions, libraries(), 10 * Mirror.MILLIS)),
-            MirrorAnswer.Topics.class)
+        workers
+            .queried()
+            .ask(
+                nodeQueries,
+                at -> new ConnectQuery.Offsets(at, wanted.messagesConnector(), Mirror.MILLIS))
+            .orThrow();
+    return ask(new MirrorQuery.FindOwnMessages(
+            member(), wanted, copied, positions, libraries(), 10 * Mirror.MILLIS))
+        .orThrow()
         .names();
   }
 
-  private Answer ask(NodeQuery.ReadOnly query) {
+  private <A extends Answer> QueryResult<A> ask(NodeQuery.ReadOnly<A> query) {
     return nodeQueries.ask(workers.brokers().queryHost(), query);
   }
 

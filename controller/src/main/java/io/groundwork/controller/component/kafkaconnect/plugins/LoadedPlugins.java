@@ -82,10 +82,10 @@ public record LoadedPlugins(Workers workers) {
   }
 
   private static Optional<List<ConnectAnswer.Plugin>> ask(Worker worker, NodeQueries nodeQueries) {
-    return worker.ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
-            instanceof ConnectAnswer.Plugins plugins
-        ? Optional.of(plugins.all())
-        : Optional.empty();
+    return worker
+        .ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
+        .map(ConnectAnswer.Plugins::all)
+        .optional();
   }
 
   private static Set<String> describe(Stream<ConnectAnswer.Plugin> plugins) {

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.plugins;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.HostAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +42,11 @@ record PluginListing(List<Row> rows, List<String> builtIn, List<LoggedError> err
     }
   }
 
-  static PluginListing parse(Answer.Tree answer) {
+  static PluginListing parse(HostAnswer.Plugins answer) {
     List<Row> rows = new ArrayList<>();
     List<LoggedError> errors = new ArrayList<>();
     boolean followsError = false;
-    for (String line : answer.data().getOrDefault(PluginScan.LISTING, "").lines().toList()) {
+    for (String line : answer.listing().lines().toList()) {
       String[] cells = line.split("\t", -1);
       Matcher error = ERROR.matcher(line);
       Matcher exception = EXCEPTION.matcher(line);
@@ -63,8 +62,7 @@ record PluginListing(List<Row> rows, List<String> builtIn, List<LoggedError> err
         followsError = false;
       }
     }
-    return new PluginListing(
-        rows, answer.data().getOrDefault(PluginScan.BUILT_IN, "").lines().toList(), errors);
+    return new PluginListing(rows, answer.builtIn(), errors);
   }
 
   /** Returns the classes in a directory that a worker can use. */

@@ -1,10 +1,11 @@
 package io.groundwork.controller.component.kafkaconnect.plugins;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -63,13 +64,16 @@ record PluginsLoad(
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer = scan(nodeQueries);
-    if (!(answer instanceof Answer.Tree tree)) {
-      return Verdict.ofText(answer);
+    return Verdict.of(scan(nodeQueries), scan -> evaluate(scan, nodeQueries));
+  }
+
+  private Verdict evaluate(HostAnswer.Plugins scan, NodeQueries nodeQueries) {
+    if (scan.unchecked() != null) {
+      return new Verdict.Pass(scan.unchecked());
     }
     List<Refusal> refusals;
     try {
-      refusals = refusals(PluginListing.parse(tree), inUse(nodeQueries));
+      refusals = refusals(PluginListing.parse(scan), inUse(nodeQueries));
     } catch (IOException e) {
       return new Verdict.NotYet("the connectors cannot be read: " + e.getMessage());
     }
@@ -88,8 +92,9 @@ record PluginsLoad(
   /** Reports the same before the first change, if everything is installed already. */
   void report(NodeQueries nodeQueries, Findings findings) {
     // Without a result, the gate decides.
-    if (scan(nodeQueries) instanceof Answer.Tree tree) {
-      refusals(PluginListing.parse(tree), reportedInUse(nodeQueries).orElse(List.of()))
+    HostAnswer.Plugins scan = scan(nodeQueries).optional().orElse(null);
+    if (scan != null && scan.unchecked() == null) {
+      refusals(PluginListing.parse(scan), reportedInUse(nodeQueries).orElse(List.of()))
           .forEach(
               each ->
                   findings.add(
@@ -98,16 +103,18 @@ record PluginsLoad(
     }
   }
 
-  /** Returns a text if no worker has the set, as with --limit or before it is unpacked. */
-  private Answer scan(NodeQueries nodeQueries) {
+  /** The result is unchecked if no worker has the set, as with --limit or before it is unpacked. */
+  private QueryResult<HostAnswer.Plugins> scan(NodeQueries nodeQueries) {
     List<String> directories = plugins.byName().keySet().stream().map(plugins::directory).toList();
-    Answer answer = new Answer.Text("not checked");
-    for (int i = 0; i < alike.size() && answer instanceof Answer.Text; i++) {
-      Worker worker = alike.get(i);
-      answer =
-          nodeQueries.ask(
-              worker.name(),
-              new PluginScan(Worker.NAME, jdk.home(), worker.home(), directories, MILLIS));
+    QueryResult<HostAnswer.Plugins> answer =
+        new QueryResult.Answered<>(new HostAnswer.Plugins("", List.of(), "not checked"));
+    for (Worker worker : alike) {
+      if (answer.matches(scan -> scan.unchecked() != null)) {
+        answer =
+            nodeQueries.ask(
+                worker.name(),
+                new PluginScan(Worker.NAME, jdk.home(), worker.home(), directories, MILLIS));
+      }
     }
     return answer;
   }
@@ -221,16 +228,18 @@ record PluginsLoad(
 
   /** Asks a worker; empty if none answers. A class that the workers lack cannot be lost. */
   private Optional<List<UsedClass>> reportedInUse(NodeQueries nodeQueries) {
-    if (workers.running().isEmpty()
-        || !(workers.connectors(nodeQueries) instanceof ConnectAnswer.Connectors present)) {
-      return Optional.empty();
-    }
+    return workers.running().isEmpty()
+        ? Optional.empty()
+        : workers.connectors(nodeQueries).map(all -> loaded(all, nodeQueries)).optional();
+  }
+
+  private List<UsedClass> loaded(ConnectAnswer.Connectors present, NodeQueries nodeQueries) {
     List<UsedClass> used = classes(present.byName());
-    if (workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
-        instanceof ConnectAnswer.Plugins loaded) {
-      used.removeIf(each -> loaded.all().stream().noneMatch(p -> each.means(p.className())));
-    }
-    return Optional.of(used);
+    QueryResult<ConnectAnswer.Plugins> loaded =
+        workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS));
+    used.removeIf(
+        each -> loaded.matches(it -> it.all().stream().noneMatch(p -> each.means(p.className()))));
+    return used;
   }
 
   private static List<UsedClass> classes(Map<String, ConnectorState> connectors) {

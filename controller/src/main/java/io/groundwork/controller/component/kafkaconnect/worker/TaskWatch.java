@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
@@ -61,11 +61,11 @@ final class TaskWatch {
 
   /** Looks at the tasks once. The first verdict that passes makes the record. */
   synchronized Verdict check(WorkerGroup group, NodeQueries nodeQueries) {
-    Answer answer = workers.connectors(nodeQueries);
-    if (!(answer instanceof ConnectAnswer.Connectors connectors)) {
-      return new Verdict.NotYet(Verdict.closed(answer).why());
+    QueryResult<ConnectAnswer.Connectors> connectors = workers.connectors(nodeQueries);
+    if (!connectors.isAnswered()) {
+      return new Verdict.NotYet(connectors.why());
     }
-    Map<String, Instance> working = instances(connectors);
+    Map<String, Instance> working = instances(connectors.answer());
     Map<String, Instance> idle = new TreeMap<>(working);
     idle.values().removeIf(each -> works(each, group));
     working.keySet().removeAll(idle.keySet());

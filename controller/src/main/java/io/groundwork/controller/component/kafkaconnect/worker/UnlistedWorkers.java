@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafkaconnect.worker;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -24,9 +23,11 @@ public final class UnlistedWorkers {
   /** Reports them. Asks nothing before a worker has run, or while no broker does. */
   public static void check(Workers workers, NodeQueries nodeQueries, Findings findings) {
     if (workers.reachable().stream().anyMatch(each -> each.started().exists())
-        && ClusterTopics.canBeRead(workers.brokers())
-        && WorkerGroup.ask(workers.brokers(), nodeQueries) instanceof Answer.Members members) {
-      refusal(new WorkerGroup(members).others(workers.all())).ifPresent(findings::add);
+        && ClusterTopics.canBeRead(workers.brokers())) {
+      WorkerGroup.ask(workers.brokers(), nodeQueries)
+          .optional()
+          .flatMap(members -> refusal(new WorkerGroup(members).others(workers.all())))
+          .ifPresent(findings::add);
     }
   }
 
@@ -51,10 +52,9 @@ public final class UnlistedWorkers {
    */
   public static List<String> read(Brokers brokers, List<Worker> listed, NodeQueries nodeQueries)
       throws IOException {
-    Answer answer = WorkerGroup.ask(brokers, nodeQueries);
-    if (!(answer instanceof Answer.Members members)) {
-      throw new IOException("the workers' group cannot be read: " + Verdict.closed(answer).why());
-    }
+    Answer.Members members =
+        WorkerGroup.ask(brokers, nodeQueries)
+            .orThrow(why -> new IOException("the workers' group cannot be read: " + why));
     return new WorkerGroup(members).others(listed);
   }
 }

@@ -2,9 +2,9 @@ package io.groundwork.controller.component.kafkaconnect.worker;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -27,17 +27,14 @@ record WorkerGroup(Answer.Members members) {
    * @throws UnreadableException if Kafka does not answer, or while the workers share out the tasks
    */
   static WorkerGroup read(Workers workers, NodeQueries nodeQueries) throws UnreadableException {
-    Answer answer = ask(workers.brokers(), nodeQueries);
-    if (!(answer instanceof Answer.Members members)) {
-      throw new UnreadableException(Verdict.closed(answer).why());
-    }
+    Answer.Members members = ask(workers.brokers(), nodeQueries).orThrow(UnreadableException::new);
     if (members.isRebalancing()) {
       throw new UnreadableException("the workers are sharing out the tasks");
     }
     return new WorkerGroup(members);
   }
 
-  static Answer ask(Brokers brokers, NodeQueries nodeQueries) {
+  static QueryResult<Answer.Members> ask(Brokers brokers, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         brokers.queryHost(),
         new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.MILLIS));

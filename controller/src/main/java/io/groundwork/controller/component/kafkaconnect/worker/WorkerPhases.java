@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.worker;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
@@ -139,13 +140,13 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     @Override
     public Verdict attempt(NodeTrials nodeTrials) {
       for (Worker worker : workers.reachable()) {
-        Answer answer =
+        QueryResult<Answer.Text> result =
             worker.ask(
                 at ->
                     nodeTrials.attempt(
                         worker.name(), new ConnectQuery.ReachLeader(at, Worker.MILLIS)));
-        if (!(answer instanceof Answer.Text)) {
-          return new Verdict.NotYet(worker.name() + ": " + Verdict.closed(answer).why());
+        if (!result.isAnswered()) {
+          return new Verdict.NotYet(worker.name() + ": " + result.why());
         }
       }
       return new Verdict.Pass(

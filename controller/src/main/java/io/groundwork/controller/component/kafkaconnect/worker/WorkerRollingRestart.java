@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -85,11 +85,15 @@ record WorkerRollingRestart(Workers workers, TaskWatch watch) implements Rolling
       if (workers.all().size() > 1 && !(others instanceof Verdict.Pass)) {
         return others;
       }
-      // Members of the group whose certificates have expired, for example.
-      return !watch.hasBegun() && workers.connectors(nodeQueries) instanceof Answer.Failure failure
-          ? new Verdict.Pass(
-              "no worker answers, and the restart may be the repair: " + failure.reason())
-          : watch.check(group, nodeQueries);
+      if (!watch.hasBegun()) {
+        QueryResult<?> connectors = workers.connectors(nodeQueries);
+        if (!connectors.isAnswered()) {
+          // Members of the group whose certificates have expired, for example.
+          return new Verdict.Pass(
+              "no worker answers, and the restart may be the repair: " + connectors.why());
+        }
+      }
+      return watch.check(group, nodeQueries);
     }
   }
 }

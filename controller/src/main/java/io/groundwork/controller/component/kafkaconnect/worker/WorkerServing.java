@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
 import io.groundwork.controller.component.Gate.Suspect;
@@ -49,10 +49,12 @@ record WorkerServing(Worker worker) implements Gate, Gate.StartupProgress {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer = worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.MILLIS));
-    if (!(answer instanceof ConnectAnswer.Healthy healthy)) {
-      return new Verdict.NotYet(Verdict.closed(answer).why());
+    QueryResult<ConnectAnswer.Healthy> result =
+        worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.MILLIS));
+    if (!result.isAnswered()) {
+      return new Verdict.NotYet(result.why());
     }
+    ConnectAnswer.Healthy healthy = result.answer();
     // A worker that --limit leaves out keeps its version. Its service has drift until it restarts.
     Version wanted = worker.release().version();
     return Stream.of(wanted, worker.startedVersion())

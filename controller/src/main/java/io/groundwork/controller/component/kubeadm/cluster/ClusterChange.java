@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
@@ -8,7 +9,8 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import java.time.Duration;
 
 /** A step that consists of one request to a control plane. */
-record ClusterChange(String name, Duration timeout, String controlPlane, KubernetesQuery query)
+record ClusterChange(
+    String name, Duration timeout, String controlPlane, KubernetesQuery<Answer.Text> query)
     implements Step {
   @Override
   public String component() {

@@ -50,17 +50,17 @@ interface ClusterGate extends Gate {
       Function<List<List<String>>, Verdict> evaluation) {
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects(kind, SYSTEM, selector, columns, MILLIS);
-    Answer answer = nodeQueries.ask(controlPlane(), query);
-    if (!(answer instanceof Answer.Text table)) {
-      return Verdict.closed(answer);
-    }
-    // The last values of a line may be missing.
-    return evaluation.apply(
-        table
-            .text()
-            .lines()
-            .map(line -> List.of((line + "\t".repeat(columns.size())).split("\t", -1)))
-            .toList());
+    return Verdict.of(
+        nodeQueries.ask(controlPlane(), query), table -> evaluation.apply(rows(table, columns)));
+  }
+
+  /** The last values of a line may be missing. */
+  private static List<List<String>> rows(Answer.Text table, List<String> columns) {
+    return table
+        .text()
+        .lines()
+        .map(line -> List.of((line + "\t".repeat(columns.size())).split("\t", -1)))
+        .toList();
   }
 
   /** Joins the reasons why a gate is closed. */

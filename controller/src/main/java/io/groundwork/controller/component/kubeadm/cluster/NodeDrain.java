@@ -82,7 +82,7 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
     return KubeNode.nodeName(node);
   }
 
-  private Step step(String result, Duration timeout, KubernetesQuery query) {
+  private Step step(String result, Duration timeout, KubernetesQuery<Answer.Text> query) {
     return new ClusterChange(
         node.name() + " " + result, timeout, cluster.controlPlane().name(), query);
   }
@@ -113,11 +113,12 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer = nodeQueries.ask(node.name(), new RebootQuery.Boot(MILLIS));
-      if (!(answer instanceof Answer.Tree boot)) {
-        return Verdict.closed(answer);
-      }
-      String id = boot.data().getOrDefault(RebootQuery.Boot.ID, "");
+      return Verdict.of(
+          nodeQueries.ask(node.name(), new RebootQuery.Boot(MILLIS)),
+          boot -> check(boot.id(), nodeQueries));
+    }
+
+    private Verdict check(String id, NodeQueries nodeQueries) {
       Verdict verdict = evaluate(nodeQueries, "nodes", "", COLUMNS, rows -> evaluate(rows, id));
       // A control plane that is still booting looks like one whose kubelet was stopped.
       return verdict instanceof Verdict.Never ? new Verdict.NotYet(verdict.why()) : verdict;

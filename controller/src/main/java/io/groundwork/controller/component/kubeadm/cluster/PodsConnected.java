@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
@@ -69,24 +70,24 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image)
   @Override
   public Verdict attempt(NodeTrials nodeTrials) {
     String manifest = MANIFEST.formatted(NAME, SYSTEM, image);
-    Answer created =
+    QueryResult<Answer.Text> created =
         nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, false, MILLIS));
-    if (!(created instanceof Answer.Text)) {
+    if (!created.isAnswered()) {
       return Verdict.closed(created);
     }
     Verdict verdict = start(nodeTrials);
-    Answer deleted =
+    QueryResult<Answer.Text> deleted =
         nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, true, MILLIS));
-    return verdict instanceof Verdict.Pass && !(deleted instanceof Answer.Text)
+    return verdict instanceof Verdict.Pass && !deleted.isAnswered()
         ? Verdict.closed(deleted)
         : verdict;
   }
 
   private Verdict start(NodeQueries nodeQueries) {
-    Answer started =
+    QueryResult<Answer.Text> started =
         nodeQueries.ask(
             controlPlane, new KubernetesQuery.RolledOut("daemonset/" + NAME, SYSTEM, START_MILLIS));
-    if (started instanceof Answer.Text) {
+    if (started.isAnswered()) {
       return evaluate(
           nodeQueries,
           "services",
@@ -107,7 +108,7 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image)
                         .filter(e -> e.get(0).equals("Warning") && e.get(1).startsWith(NAME))
                         .map(e -> e.get(2))
                         .reduce((first, last) -> last)
-                        .orElse(Verdict.closed(started).why())));
+                        .orElse(started.why())));
   }
 
   private Verdict connect(NodeQueries nodeQueries, List<List<String>> services) {
@@ -144,12 +145,12 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image)
                   .filter(other -> !other.equals(pod))
                   .map(other -> other.address() + PORT)
                   .toList();
-          Answer answer =
+          QueryResult<Answer.Text> result =
               nodeQueries.ask(
                   node.name(),
                   new KubernetesQuery.PodConnections(pod.uid(), targets, dns, DNS_NAME, MILLIS));
-          if (!(answer instanceof Answer.Text)) {
-            String why = "from a pod on " + node.name() + ": " + Verdict.closed(answer).why();
+          if (!result.isAnswered()) {
+            String why = "from a pod on " + node.name() + ": " + result.why();
             return evaluate(
                 nodeQueries, "pods", "", CONTAINER, all -> new Verdict.NotYet(why + failed(all)));
           }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -37,15 +36,15 @@ final class UpgradeGates {
 
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      Answer answer =
+      return Verdict.of(
           nodeQueries.ask(
-              host, new KubernetesQuery.ProgramVersion(tree, program, ClusterGate.MILLIS));
-      if (answer instanceof Answer.Text version && !version.text().equals(wanted.text())) {
-        return new Verdict.Never(
-            "its archive has %s, the inventory has %s; put the files of %s into kubeadm.archives"
-                .formatted(version.text(), wanted, wanted));
-      }
-      return Verdict.ofText(answer);
+              host, new KubernetesQuery.ProgramVersion(tree, program, ClusterGate.MILLIS)),
+          version ->
+              version.text().equals(wanted.text())
+                  ? new Verdict.Pass(version.text())
+                  : new Verdict.Never(
+                      "its archive has %s, the inventory has %s; put the files of %s into kubeadm.archives"
+                          .formatted(version.text(), wanted, wanted)));
     }
   }
 

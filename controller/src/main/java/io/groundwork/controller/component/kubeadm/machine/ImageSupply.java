@@ -1,13 +1,13 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
@@ -42,30 +42,31 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
       }
       missing.removeAll(names);
     }
-    Answer answer =
+    QueryResult<Answer.Text> answer =
         missing.isEmpty()
-            ? new Answer.Text("the archives have " + String.join(", ", images))
+            ? new QueryResult.Answered<>(
+                new Answer.Text("the archives have " + String.join(", ", images)))
             : nodeQueries.ask(host.name(), new ImageSearch(missing, MILLIS));
     report(host, answer, setting);
   }
 
-  private void report(Host host, Answer answer, String setting) {
+  private void report(Host host, QueryResult<Answer.Text> answer, String setting) {
     HostCheck check = new HostCheck(findings, host.name(), NAME);
-    if (answer instanceof Answer.Text proof) {
-      check.pass(proof.text());
-    } else if (Verdict.closed(answer) instanceof Verdict.Never never) {
+    if (answer.isAnswered()) {
+      check.pass(answer.answer().text());
+    } else if (answer.isFailed()) {
       AcceptedLimitations.reportLimitation(
           findings,
           host,
           NAME,
-          never.why(),
+          answer.why(),
           "pods cannot start without their image",
           "Correct the version or "
               + setting
               + ", or add an archive of the images to kubeadm.cluster.images.");
     } else {
       check.warning(
-          "the images could not be checked: " + Verdict.closed(answer).why(),
+          "the images could not be checked: " + answer.why(),
           "pods cannot start without their image",
           "Make sure that containerd can pull them on this node.");
     }

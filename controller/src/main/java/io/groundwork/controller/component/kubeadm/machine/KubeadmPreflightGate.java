@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -59,7 +58,7 @@ public record KubeadmPreflightGate(KubeNode kubeNode) implements Gate {
     if (kubeNode.isInterrupted()) {
       return new Verdict.Pass("kubeadm was interrupted; what it left is removed next");
     }
-    Answer answer =
+    return Verdict.of(
         nodeQueries.ask(
             kubeNode.name(),
             new NodeQuery.KubeadmPreflight(
@@ -67,10 +66,8 @@ public record KubeadmPreflightGate(KubeNode kubeNode) implements Gate {
                 PreflightConfig.of(kubeNode).text(),
                 KernelRequirements.ignored(kubeNode.host()),
                 PreflightRules.of(kubeNode),
-                MILLIS));
-    return answer instanceof Answer.Text text
-        ? evaluate(PreflightReport.parse(text.text()))
-        : Verdict.closed(answer);
+                MILLIS)),
+        text -> evaluate(PreflightReport.parse(text.text())));
   }
 
   private static Verdict evaluate(PreflightReport report) {

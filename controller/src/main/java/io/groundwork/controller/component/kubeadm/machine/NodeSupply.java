@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.machine;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
 import io.groundwork.agent.resource.Packages.Wanted;
@@ -10,7 +11,6 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -63,15 +63,15 @@ public final class NodeSupply {
       return;
     }
     HostCheck check = new HostCheck(findings, node.name(), "packages-available");
-    Answer answer =
+    QueryResult<Answer.Text> proof =
         nodeQueries.ask(node.name(), new PackageTrial(versions, repositories(), PACKAGE_MILLIS));
-    if (answer instanceof Answer.Text proof) {
-      check.pass(proof.text());
-    } else if (Verdict.closed(answer) instanceof Verdict.Never never) {
-      check.error(never.why(), "Kubernetes cannot be installed without it", action(never.why()));
+    if (proof.isAnswered()) {
+      check.pass(proof.answer().text());
+    } else if (proof.isFailed()) {
+      check.error(proof.why(), "Kubernetes cannot be installed without it", action(proof.why()));
     } else {
       check.warning(
-          "the repositories could not be checked: " + Verdict.closed(answer).why(),
+          "the repositories could not be checked: " + proof.why(),
           "install may find that a package is missing",
           "Run the command again.");
     }
@@ -126,11 +126,12 @@ public final class NodeSupply {
       return;
     }
     List<String> command = List.of("modprobe", "--dry-run", "--", name);
-    Answer answer = nodeQueries.ask(node.name(), new NodeQuery.ExitCode(command, MILLIS));
-    if (answer.equals(new Answer.Text("0"))) {
+    QueryResult<Answer.Numeric> exit =
+        nodeQueries.ask(node.name(), new NodeQuery.ExitCode(command, MILLIS));
+    if (exit.matches(code -> code.value() == 0)) {
       new HostCheck(findings, node.name(), KernelRequirements.module(name))
           .pass(name + " can be loaded");
-    } else if (answer.equals(new Answer.Text("1"))) {
+    } else if (exit.matches(code -> code.value() == 1)) {
       String kernel = node.facts().kernel();
       AcceptedLimitations.reportLimitation(
           findings,

@@ -1,7 +1,8 @@
 package io.groundwork.controller.component.shared.check;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
@@ -65,16 +66,22 @@ public record ClassesFound(
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer =
-        nodeQueries.ask(
-            host, new NodeQuery.Classes(classPath, List.copyOf(classes.keySet()), MILLIS));
-    if (!(answer instanceof Answer.Tree found)) {
-      // A text says that the class path is not installed, as on a host that --limit leaves out.
-      return Verdict.ofText(answer);
+    return Verdict.of(search(nodeQueries), this::evaluate);
+  }
+
+  private QueryResult<HostAnswer.Classes> search(NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        host, new NodeQuery.Classes(classPath, List.copyOf(classes.keySet()), MILLIS));
+  }
+
+  private Verdict evaluate(HostAnswer.Classes found) {
+    if (found.unchecked() != null) {
+      // The class path is not installed, as on a host that --limit leaves out.
+      return new Verdict.Pass(found.unchecked());
     }
     List<String> missing =
         classes.keySet().stream()
-            .filter(name -> !found.data().containsKey(name))
+            .filter(name -> !found.jarsByClass().containsKey(name))
             .map(this::missing)
             .toList();
     return missing.isEmpty()
@@ -92,15 +99,14 @@ public record ClassesFound(
    * @param deleted the files that the run will delete on the host
    */
   public void report(NodeQueries nodeQueries, Collection<String> deleted, Findings findings) {
-    NodeQuery.ReadOnly query =
-        new NodeQuery.Classes(classPath, List.copyOf(classes.keySet()), MILLIS);
+    HostAnswer.Classes found = search(nodeQueries).optional().orElse(null);
     // Without an answer, the gate decides.
-    if (nodeQueries.ask(host, query) instanceof Answer.Tree found) {
+    if (found != null && found.unchecked() == null) {
       HostCheck check = new HostCheck(findings, host, "property-class");
       String why = component + ".service does not start without it";
       classes.forEach(
           (name, property) -> {
-            List<String> jars = found.data().getOrDefault(name, "").lines().toList();
+            List<String> jars = found.jarsByClass().getOrDefault(name, List.of());
             // Unpacking again restores what is missing or changed of the product itself.
             if (!deleted.isEmpty() && (jars.isEmpty() || OWN.matcher(name).lookingAt())) {
               return;

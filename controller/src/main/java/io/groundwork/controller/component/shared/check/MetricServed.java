@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.shared.check;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -41,14 +40,12 @@ public record MetricServed(
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    Answer answer =
+    return Verdict.of(
         nodeQueries.ask(
-            machine.name(), new NodeQuery.Metric(machine.address(), port, metric, MILLIS));
-    if (!(answer instanceof Answer.Text line)) {
-      return Verdict.closed(answer);
-    }
-    return line.text().contains(text)
-        ? new Verdict.Pass((text.isEmpty() ? "" : text + " ") + "on port " + port)
-        : new Verdict.NotYet("a different release answers: " + line.text());
+            machine.name(), new NodeQuery.Metric(machine.address(), port, metric, MILLIS)),
+        line ->
+            line.text().contains(text)
+                ? new Verdict.Pass((text.isEmpty() ? "" : text + " ") + "on port " + port)
+                : new Verdict.NotYet("a different release answers: " + line.text()));
   }
 }

@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.shared.check;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.Verdict;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -26,10 +26,11 @@ public record UncopiedData(SortedSet<String> names, @Nullable String unknown) {
    */
   public static UncopiedData of(
       String host, String from, List<String> to, NodeQueries nodeQueries) {
-    Answer answer = nodeQueries.ask(host, new NodeQuery.Uncopied(from, to, MILLIS));
-    return answer instanceof Answer.Tree tree
-        ? new UncopiedData(new TreeSet<>(tree.data().keySet()), null)
-        : new UncopiedData(new TreeSet<>(), Verdict.closed(answer).why());
+    QueryResult<HostAnswer.Uncopied> result =
+        nodeQueries.ask(host, new NodeQuery.Uncopied(from, to, MILLIS));
+    return result.isAnswered()
+        ? new UncopiedData(new TreeSet<>(result.answer().bySubdirectory().keySet()), null)
+        : new UncopiedData(new TreeSet<>(), result.why());
   }
 
   /** Checks whether a subdirectory is known to be copied, or to be gone from the former place. */

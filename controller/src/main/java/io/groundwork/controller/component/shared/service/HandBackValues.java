@@ -2,6 +2,7 @@ package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -10,7 +11,6 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
@@ -50,16 +50,17 @@ public record HandBackValues(String component, String file, ValueComparison comp
       }
       HostCheck check = new HostCheck(findings, host.name(), "hand-back-values");
       String copy = ServiceStartRecord.copyPath(handBack.unit(), file);
-      Answer answer = nodeQueries.ask(host.name(), new NodeQuery.ConfigurationText(copy, MILLIS));
-      if (!(answer instanceof Answer.Text started)) {
+      QueryResult<Answer.Text> started =
+          nodeQueries.ask(host.name(), new NodeQuery.ConfigurationText(copy, MILLIS));
+      if (!started.isAnswered()) {
         check.warning(
             "the values of " + component + " that go back cannot be listed",
-            Verdict.closed(answer).why(),
+            started.why(),
             "Compare " + file + " with the file of the former installation.");
         continue;
       }
       for (PropertyChange change :
-          comparison.changes(StartedProperties.parse(started.text()), former)) {
+          comparison.changes(StartedProperties.parse(started.answer().text()), former)) {
         check.warning(
             component + ": " + change,
             "the value goes back to that of the former installation",

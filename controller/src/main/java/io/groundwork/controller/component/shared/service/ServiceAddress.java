@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import java.util.ArrayList;
@@ -47,15 +47,16 @@ public record ServiceAddress(String host, int port) {
    * Connects from a host to the first of a service's addresses that accepts connections.
    *
    * @param addresses at least one
-   * @return that address as text; else the failure at the first one
+   * @return that address; else the failure at the first one
    */
-  public static Answer connect(
+  public static QueryResult<ServiceAddress> connect(
       List<ServiceAddress> addresses, String from, int millis, NodeQueries nodeQueries) {
-    List<Answer> failures = new ArrayList<>();
+    List<QueryResult<ServiceAddress>> failures = new ArrayList<>();
     for (ServiceAddress each : addresses) {
-      Answer answer = nodeQueries.ask(from, new NodeQuery.Connect(each.host, each.port, millis));
-      if (answer instanceof Answer.Text) {
-        return new Answer.Text(each.toString());
+      NodeQuery.Connect query = new NodeQuery.Connect(each.host, each.port, millis);
+      QueryResult<ServiceAddress> answer = nodeQueries.ask(from, query).map(connected -> each);
+      if (answer.isAnswered()) {
+        return answer;
       }
       failures.add(answer);
     }

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.KafkaComponent;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeZnodes;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -39,7 +40,7 @@ class BrokerDataMissingTest {
         }
         if (query instanceof NodeQuery.Names && nodeAnswers) {
           assertThat(host).isEqualTo("node1");
-          return new Answer.Tree(directories);
+          return FakeAnswers.listings(directories);
         }
         return new Answer.Failure("input/output error", false);
       };

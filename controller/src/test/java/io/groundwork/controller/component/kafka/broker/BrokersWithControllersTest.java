@@ -4,6 +4,7 @@ import static io.groundwork.controller.fixture.Kafka4Install.BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.NodeQuery;
@@ -13,6 +14,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.Verdict.Never;
 import io.groundwork.controller.component.Verdict.NotYet;
 import io.groundwork.controller.component.Verdict.Pass;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FakeZnodes;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -34,9 +36,10 @@ class BrokersWithControllersTest {
   /** The state of the cluster, which has the same form as in ZooKeeper. */
   private final FakeZnodes metadata = new FakeZnodes();
 
-  private final Map<String, String> registry = new TreeMap<>();
+  private final Map<Integer, String> registry = new TreeMap<>();
   private final Set<Integer> closedPorts = new HashSet<>();
-  private final List<NodeQuery> queries = new ArrayList<>();
+  private final List<NodeQuery<?>> queries = new ArrayList<>();
+  private Integer controller = 3000;
   private PlanContextBuilder cluster = Kafka4Install.complete();
 
   private final FakeQueries nodeQueries =
@@ -48,10 +51,10 @@ class BrokersWithControllersTest {
         }
         queries.add(query);
         if (query instanceof KafkaQuery.Registry) {
-          return new Answer.Tree(registry);
+          return new ClusterAnswer.Registry(registry, controller);
         }
         if (query instanceof NodeQuery.Names) {
-          return new Answer.Tree(Map.of());
+          return FakeAnswers.listings(Map.of());
         }
         Answer answer = metadata.answer(query);
         return answer == null ? new Answer.Text("done") : answer;
@@ -61,9 +64,8 @@ class BrokersWithControllersTest {
   void setUpHealthyCluster() {
     for (int id = 0; id < 3; id++) {
       metadata.put("/brokers/ids/" + id, "");
-      registry.put("broker/" + id, "10.77.0.1" + (id + 1) + ":9092");
+      registry.put(id, "10.77.0.1" + (id + 1) + ":9092");
     }
-    registry.put("controller", "3000");
     metadata.put("/controller", "{\"brokerid\":3000}");
     partition("t", "[0,1,2]", "[0,1,2]", 2);
   }
@@ -109,14 +111,14 @@ class BrokersWithControllersTest {
   void aBrokerIsRegisteredWithItsAddress() {
     assertThat(check("broker registered"))
         .isEqualTo(new Pass("id 0 at PLAINTEXT://10.77.0.11:9092"));
-    registry.remove("broker/0");
+    registry.remove(0);
     assertThat(check("broker registered")).isEqualTo(new NotYet("broker 0 not registered"));
   }
 
   @Test
   void theActiveControllerIsNoBroker() {
     assertThat(check("one controller")).isEqualTo(new Pass("controller 3000"));
-    registry.remove("controller");
+    controller = null;
     assertThat(check("one controller")).isEqualTo(new NotYet("no controller yet"));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -11,6 +12,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.KafkaComponent;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -38,10 +40,10 @@ class LogDirectoryEditTest {
   private final NodeQueries nodeQueries =
       (host, query) -> {
         if (query instanceof NodeQuery.Names) {
-          return new Answer.Tree(directories);
+          return FakeAnswers.listings(directories);
         }
         if (query instanceof NodeQuery.Uncopied) {
-          return new Answer.Tree(uncopied);
+          return new HostAnswer.Uncopied(uncopied);
         }
         return clusterAnswers
             ? new Answer.AssignedPartitions(List.of(0, 1, 2), partitions)

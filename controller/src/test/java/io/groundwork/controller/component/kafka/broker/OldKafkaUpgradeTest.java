@@ -3,6 +3,8 @@ package io.groundwork.controller.component.kafka.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
@@ -114,13 +116,14 @@ class OldKafkaUpgradeTest {
   void topicIdsThatDifferFromZooKeepersStopTheUpgrade() {
     running("2.8.0", "2.8", PLAIN);
     Answer znodes =
-        new Answer.Tree(
+        new ClusterAnswer.Znodes(
             Map.of(
                 "/kafka/brokers/topics/good", "{\"topic_id\":\"A\"}",
                 "/kafka/brokers/topics/changed", "{\"topic_id\":\"X\"}",
                 "/kafka/brokers/topics/rewritten", "{\"version\":2}"));
     Answer disk =
-        new Answer.Tree(Map.of("good", "A", "changed", "B", "rewritten", "C", "deleted", "D"));
+        new HostAnswer.TopicIds(
+            Map.of("good", "A", "changed", "B", "rewritten", "C", "deleted", "D"));
     Findings findings = new Findings();
 
     TopicIdCheck.check(

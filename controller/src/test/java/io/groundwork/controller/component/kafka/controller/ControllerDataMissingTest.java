@@ -3,7 +3,7 @@ package io.groundwork.controller.component.kafka.controller;
 import static io.groundwork.controller.fixture.Kafka4Install.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -206,7 +206,8 @@ class ControllerDataMissingTest {
         .set("/hosts/node2/baseline/disks", "[{device: /dev/vdb, mount: /data}]")
         .set("/hosts/node2/kafka-controller/data_dir", "/data/controller");
     stop("node2");
-    NodeQueries uncopied = (on, query) -> new Answer.Tree(Map.of("__cluster_metadata-0", "0.log"));
+    NodeQueries uncopied =
+        (on, query) -> new HostAnswer.Uncopied(Map.of("__cluster_metadata-0", "0.log"));
     assertThat(
             cluster
                 .rollingRestartPolicy(CONTROLLER)

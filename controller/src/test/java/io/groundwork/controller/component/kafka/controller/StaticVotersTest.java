@@ -4,7 +4,7 @@ import static io.groundwork.controller.fixture.Kafka4Install.BROKER;
 import static io.groundwork.controller.fixture.Kafka4Install.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.Takeover;
@@ -36,7 +36,8 @@ class StaticVotersTest {
   private List<Finding> featureRisks(String version, int metadata) {
     cluster.set("/components/kafka/version", version);
     FakeQueries features =
-        (host, query) -> new Answer.Tree(Map.of("metadata.version", String.valueOf(metadata)));
+        (host, query) ->
+            new ClusterAnswer.Settings(Map.of("metadata.version", String.valueOf(metadata)));
     return FeatureDowngrade.find(cluster.planContext(), features);
   }
 

@@ -42,7 +42,7 @@ class LoginChecksTest {
     final Map<Class<?>, Answer> answers =
         new HashMap<>(
             Map.of(
-                LoginQuery.KdcClock.class, new Answer.Text("0"),
+                LoginQuery.KdcClock.class, new Answer.Numeric(0),
                 LoginQuery.KeyAccepted.class, new Answer.Text("accepted"),
                 LoginQuery.ForgedTokens.class, new Answer.Text("it is not signed"),
                 LoginQuery.RealToken.class, new Answer.Text("a token logs in"),
@@ -50,7 +50,7 @@ class LoginChecksTest {
     String issuer = ISSUER;
 
     @Override
-    public Answer ask(String host, NodeQuery.ReadOnly query) {
+    public Answer send(String host, NodeQuery.ReadOnly<?> query) {
       if (query instanceof LoginQuery.KdcClock clock && clock.host().equals("dc1")) {
         return AWAY;
       }
@@ -70,7 +70,7 @@ class LoginChecksTest {
     }
 
     @Override
-    public Answer attempt(String host, NodeQuery.Trial query) {
+    public Answer sendTrial(String host, NodeQuery.Trial<?> query) {
       if (query instanceof LoginQuery.RealToken real) {
         assertThat(real.request().endpoint()).isEqualTo("https://login/token");
       }
@@ -186,15 +186,14 @@ class LoginChecksTest {
     "60, W node1 kerberos: the clock is 60 s ahead of the KDC's",
     "-300, E node1 kerberos: the clock is 300 s behind the KDC's"
   })
-  void theClockIsComparedWithTheFirstKdcThatAnswers(String ahead, String finding)
-      throws IOException {
-    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Text(ahead));
+  void theClockIsComparedWithTheFirstKdcThatAnswers(long ahead, String finding) throws IOException {
+    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Numeric(ahead));
     assertThat(String.join("", preflight(company.withLogins()))).isEqualTo(finding);
   }
 
   @Test
   void aClockThatHasDriftedSinceFailsVerify() throws IOException {
-    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Text("-301"));
+    servers.answers.put(LoginQuery.KdcClock.class, new Answer.Numeric(-301));
     assertThat(trial(company.running(), "kerberos").inVerify().attempt(servers).why())
         .contains("the clock is 301 s from the KDC's");
   }

@@ -166,7 +166,7 @@ class ContentComparisonTest {
       System.out.print(((Verdict.Pass) comparison.after().check(kafka)).proof());
     }
 
-    private static Answer answer(NodeQuery query) {
+    private static Answer answer(NodeQuery<?> query) {
       Map<String, String> values = new HashMap<>();
       if (query instanceof MigrationQuery.ListNames) {
         return new MigrationAnswer.Names(
@@ -196,7 +196,7 @@ class ContentComparisonTest {
           }
         }
       }
-      return new Answer.Tree(values);
+      return new MigrationAnswer.Contents(values);
     }
   }
 }

@@ -23,7 +23,7 @@ final class FakeContents implements FakeQueries {
   final List<String> standalone = new ArrayList<>();
   int partitions = 1;
 
-  static boolean answers(NodeQuery query) {
+  static boolean answers(NodeQuery<?> query) {
     return query instanceof MigrationQuery.Contents
         || query instanceof MigrationQuery.ListNames
         || query instanceof MigrationQuery.Topics
@@ -46,12 +46,12 @@ final class FakeContents implements FakeQueries {
   }
 
   @Override
-  public Answer answer(String host, NodeQuery query) {
+  public Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof MigrationQuery.ListNames) {
       return new MigrationAnswer.Names(
           List.copyOf(topics.keySet()), partitions, List.copyOf(groups.keySet()), standalone);
     } else if (query instanceof MigrationQuery.Topics page) {
-      return new Answer.Tree(
+      return new MigrationAnswer.Contents(
           page.names().stream()
               .filter(topics::containsKey)
               .collect(
@@ -65,6 +65,6 @@ final class FakeContents implements FakeQueries {
                       groups.getOrDefault(name, new GroupOffsets(name, false, List.of(), Map.of())))
               .toList());
     }
-    return new Answer.Tree(Map.copyOf(values));
+    return new MigrationAnswer.Contents(Map.copyOf(values));
   }
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MigrationAnswer.LogState;
+import io.groundwork.agent.query.MigrationAnswer.ZooKeeperProgress;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MigrationQuery.Log;
+import io.groundwork.agent.query.MigrationQuery.State;
 import io.groundwork.agent.query.MigrationQuery.Znodes;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.TopicQuery;
@@ -35,8 +38,8 @@ import org.junit.jupiter.api.Test;
 /** Checks the gates and steps that close the traps of a migration. */
 class MigrationGatesTest {
   private final SimulatedMigration lab = new SimulatedMigration();
-  private final Map<String, String> log = new TreeMap<>();
-  private final Map<String, String> znodes = new TreeMap<>();
+  private LogState log = new LogState(null, -1);
+  private ZooKeeperProgress znodes = new ZooKeeperProgress(null, "");
   private final FakeContents contents = new FakeContents();
   private List<Answer.Setting> settings = List.of();
   private String otherZnodes = "";
@@ -46,9 +49,9 @@ class MigrationGatesTest {
   private final FakeQueries queries =
       (host, query) -> {
         if (query instanceof Log) {
-          return new Answer.Tree(log);
+          return log;
         } else if (query instanceof Znodes) {
-          return new Answer.Tree(znodes);
+          return znodes;
         } else if (FakeContents.answers(query)) {
           return contents.answer(host, query);
         } else if (query instanceof MigrationQuery.OtherZnodes) {
@@ -91,7 +94,7 @@ class MigrationGatesTest {
     lab.want("migrating");
     assertThat(refusedEdits()).isEmpty();
 
-    znodes.put(Znodes.OFFSET, "4711");
+    znodes = new ZooKeeperProgress(4711L, "");
 
     assertThat(refusedEdits())
         .containsExactly("ZooKeeper has the znode /kafka/migration of a former migration");
@@ -144,7 +147,7 @@ class MigrationGatesTest {
   @Test
   void aBrokerInZooKeeperKeepsTheWayBackOpen() {
     lab.install("migrating").want("kraft");
-    znodes.put(Znodes.BROKERS, "7");
+    znodes = new ZooKeeperProgress(null, "7");
 
     assertThat(refusedEdits()).containsExactly("brokers are still registered in ZooKeeper: 7");
     assertThat(check("no broker with ZooKeeper")).isInstanceOf(Verdict.Never.class);
@@ -154,24 +157,24 @@ class MigrationGatesTest {
   void theBrokersLeaveZooKeeperOnlyWhenTheControllersWriteToIt() {
     String gate = "metadata in controllers and ZooKeeper";
     lab.want("migrating");
-    log.putAll(Map.of(Log.STATE, "WAITING", Log.LAST_CHANGE, "640"));
-    znodes.put(Znodes.OFFSET, "-1");
+    log = new LogState(State.WAITING, 640);
+    znodes = new ZooKeeperProgress(-1L, "");
     assertThat(check(gate).why()).contains("waits for all brokers");
 
-    log.put(Log.STATE, "COPIED");
+    log = new LogState(State.COPIED, log.lastChange());
     assertThat(check(gate).why()).contains("do not write to ZooKeeper yet");
 
-    znodes.put(Znodes.OFFSET, "640");
+    znodes = new ZooKeeperProgress(640L, "");
     assertThat(check(gate)).isInstanceOf(Verdict.Pass.class);
 
-    log.put(Log.STATE, "NONE");
+    log = new LogState(State.NONE, log.lastChange());
     assertThat(check(gate)).isInstanceOf(Verdict.Never.class);
   }
 
   @Test
   void noBrokerReturnsToAZooKeeperThatTheControllersNoLongerWrite() {
     lab.install("migrating").want("zookeeper");
-    log.putAll(Map.of(Log.STATE, "COPIED", Log.LAST_CHANGE, "700"));
+    log = new LogState(State.COPIED, 700);
     Gate copied =
         gate(
             phases().stream()
@@ -182,15 +185,15 @@ class MigrationGatesTest {
             "metadata in controllers and ZooKeeper");
     assertThat(copied.check(queries).why()).contains("do not write to ZooKeeper");
 
-    log.put(Log.STATE, "FINISHED");
+    log = new LogState(State.FINISHED, log.lastChange());
     assertThat(copied.check(queries)).isInstanceOf(Verdict.Never.class);
   }
 
   @Test
   void theControllersHandOverOnlyWhenZooKeeperHasTheirLastChange() {
     lab.install("migrating").want("zookeeper");
-    log.putAll(Map.of(Log.STATE, "COPIED", Log.LAST_CHANGE, "700"));
-    znodes.put(Znodes.OFFSET, "698");
+    log = new LogState(State.COPIED, 700);
+    znodes = new ZooKeeperProgress(698L, "");
 
     Phase stop =
         phases().stream().filter(phase -> phase.title().equals("Stop")).findFirst().orElseThrow();
@@ -204,7 +207,7 @@ class MigrationGatesTest {
             "controller returned to the brokers");
     assertThat(gate(List.of(stop), "ZooKeeper up to date").check(queries).why())
         .contains("2 records behind");
-    znodes.put(Znodes.OFFSET, "700");
+    znodes = new ZooKeeperProgress(700L, "");
     assertThat(check("ZooKeeper up to date")).isInstanceOf(Verdict.Pass.class);
   }
 

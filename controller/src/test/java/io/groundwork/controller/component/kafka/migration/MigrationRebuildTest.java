@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionCount;
 import io.groundwork.agent.query.Answer.PartitionHealth;
+import io.groundwork.agent.query.MigrationAnswer.LogState;
+import io.groundwork.agent.query.MigrationAnswer.ZooKeeperProgress;
 import io.groundwork.agent.query.MigrationQuery.Log;
-import io.groundwork.agent.query.MigrationQuery.Znodes;
+import io.groundwork.agent.query.MigrationQuery.State;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Verdict;
@@ -18,8 +20,6 @@ import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,10 +31,9 @@ class MigrationRebuildTest {
   private final ClusteredComponent controllers =
       (ClusteredComponent) PlanContextBuilder.component(Controllers.NAME);
   private final SimulatedMigration lab = new SimulatedMigration();
-  private final Map<String, String> log = new TreeMap<>();
-  private final Map<String, String> znodes = new TreeMap<>();
-  private final FakeQueries queries =
-      (host, query) -> new Answer.Tree(query instanceof Log ? log : znodes);
+  private LogState log = new LogState(null, -1);
+  private ZooKeeperProgress znodes = new ZooKeeperProgress(null, "");
+  private final FakeQueries queries = (host, query) -> query instanceof Log ? log : znodes;
 
   private Gate gate(String metadata) {
     return controllers.rebuildGate(
@@ -53,12 +52,10 @@ class MigrationRebuildTest {
     "migrating, kraft,      2, 640, kraft"
   })
   void theHostJoinsInTheStageThatLeadsAndInstallDoesTheRest(
-      String from, String to, int changes, String offset, String leading) {
+      String from, String to, int changes, Long offset, String leading) {
     lab.install(from).want(to).run(changes);
     lab.lose(LOST);
-    if (offset != null) {
-      znodes.put(Znodes.OFFSET, offset);
-    }
+    znodes = new ZooKeeperProgress(offset, "");
 
     if (!to.equals(leading)) {
       Verdict refusal = gate(to).check(queries);
@@ -121,7 +118,7 @@ class MigrationRebuildTest {
   void stoppedControllersMustLeadAgainFirst() {
     lab.install("migrating").want("zookeeper").run(6);
     lab.lose(LOST);
-    znodes.put(Znodes.OFFSET, "640");
+    znodes = new ZooKeeperProgress(640L, "");
 
     assertThat(gate("zookeeper").check(queries).why()).contains("enable --now kafka-controller");
   }
@@ -130,7 +127,7 @@ class MigrationRebuildTest {
   void aMigrationThatTheLostControllerHasEndedStaysEnded() {
     lab.install("migrating").want("kraft").run(1);
     lab.lose(LOST);
-    log.put(Log.STATE, "FINISHED");
+    log = new LogState(State.FINISHED, log.lastChange());
 
     assertThat(gate("kraft").check(queries)).isInstanceOf(Verdict.Pass.class);
   }

@@ -14,6 +14,7 @@ import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.BrokerDisks.LogDisk;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQueries;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,7 +135,7 @@ final class FakeReplicas implements FakeQueries {
   }
 
   @Override
-  public Answer answer(String host, NodeQuery query) {
+  public Answer answer(String host, NodeQuery<?> query) {
     int own = Integer.parseInt(host.substring("node".length())) - 1;
     if (query instanceof KafkaQuery.Layout) {
       return layout();
@@ -149,7 +150,7 @@ final class FakeReplicas implements FakeQueries {
           existing(own, of.directories()).stream()
               .collect(Collectors.toMap(FakeReplicas::path, p -> disks.get(p).deleted)));
     } else if (query instanceof NodeQuery.Names of) {
-      return new Answer.Tree(
+      return FakeAnswers.listings(
           existing(own, of.directories()).stream()
               .collect(Collectors.toMap(FakeReplicas::path, this::names)));
     } else if (query instanceof TopicQuery.Describe of) {

@@ -15,13 +15,13 @@ import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicasPlaced;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable.Arrival;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class MoveGatesTest {
   private final FakeReplicas kafka =
       new FakeReplicas().disks(1000, "0/data/1", "1/data/1", "1/data/2");
   private final List<ReplicaPlace> requested = new ArrayList<>();
-  private Map<String, String> unit = Map.of("pid", "7");
+  private Answer unit = FakeAnswers.running(7, null, "");
 
   private final FakeQueries queries =
       (host, query) -> {
@@ -40,9 +40,7 @@ class MoveGatesTest {
           requested.addAll(place.places());
           return new Answer.Text("");
         }
-        return query instanceof NodeQuery.UnitWork
-            ? new Answer.Tree(unit)
-            : kafka.answer(host, query);
+        return query instanceof NodeQuery.UnitWork ? unit : kafka.answer(host, query);
       };
 
   @BeforeEach
@@ -89,7 +87,7 @@ class MoveGatesTest {
     Gate moved = steps().completionGate(List.of(move), Duration.ofMinutes(1), layout -> {});
     assertThat(moved.check(queries)).isInstanceOf(Verdict.NotYet.class);
 
-    unit = Map.of("pid", "0", "seconds", "31");
+    unit = FakeAnswers.stopped("inactive", "dead", 31L);
     assertThat(moved.check(queries)).isInstanceOf(Verdict.Never.class);
     assertThat(moved.check(queries).why()).startsWith("broker 1 on node2 is away");
   }

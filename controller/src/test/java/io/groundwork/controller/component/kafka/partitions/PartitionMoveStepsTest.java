@@ -24,7 +24,7 @@ class PartitionMoveStepsTest {
   private final PlanContextBuilder cluster = PlanContextBuilder.threeNodes();
   private final PartitionMoveSteps reassignmentGates =
       PartitionMoveSteps.of(cluster.planContext()).orElseThrow();
-  private final List<NodeQuery> queries = new ArrayList<>();
+  private final List<NodeQuery<?>> queries = new ArrayList<>();
   private final List<Answer.Layout> layouts = new ArrayList<>();
   private Answer answer = new Answer.Text("so");
 

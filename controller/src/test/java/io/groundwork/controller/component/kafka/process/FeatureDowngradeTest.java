@@ -5,6 +5,7 @@ import static io.groundwork.controller.fixture.Kafka4Install.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -35,7 +36,7 @@ class FeatureDowngradeTest {
   }
 
   private void features(int metadata) {
-    settings = new Answer.Tree(Map.of("metadata.version", String.valueOf(metadata)));
+    settings = new ClusterAnswer.Settings(Map.of("metadata.version", String.valueOf(metadata)));
   }
 
   @Test

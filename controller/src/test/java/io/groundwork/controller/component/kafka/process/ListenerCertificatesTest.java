@@ -253,10 +253,11 @@ class ListenerCertificatesTest {
     X509Certificate own = issuing.server(keys, Days.YEAR, "*.example.com");
     assertThat(handshake(protocol, "k1.example.com", own, issuing.certificate()))
         .isEqualTo(new Answer.Text(own.getNotAfter().toInstant().toString()));
-    assertThat(Verdict.closed(handshake(protocol, "k1.example.org", own, issuing.certificate())))
+    assertThat(handshake(protocol, "k1.example.org", own, issuing.certificate()))
         .isEqualTo(
-            new Verdict.Never("No subject alternative DNS name matching k1.example.org found."));
-    assertThat(Verdict.closed(handshake(protocol, "k1.example.com", own)).why())
+            new Answer.Failure(
+                "No subject alternative DNS name matching k1.example.org found.", true));
+    assertThat(((Answer.Failure) handshake(protocol, "k1.example.com", own)).reason())
         .startsWith("PKIX path building failed: unable to find valid certification path");
   }
 

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.ProgramFile;
@@ -102,7 +102,11 @@ class PluginsTest {
     assertThat(cluster.phases("kafka"))
         .extracting(Phase::title)
         .containsSubsequence("Unpack", "Plug-ins", "Configure");
-    assertThat(cluster.gates("kafka").get(0).check((host, query) -> new Answer.Tree(Map.of())))
+    assertThat(
+            cluster
+                .gates("kafka")
+                .get(0)
+                .check((host, query) -> new HostAnswer.Classes(Map.of(), null)))
         .isInstanceOf(Verdict.Never.class)
         .extracting(Verdict::why)
         .asString()
@@ -128,7 +132,7 @@ class PluginsTest {
         .checkStart(
             cluster.host("node1"),
             List.of("/libs/k.jar"),
-            (host, query) -> new Answer.Tree(Map.of(own, "/libs/k.jar")),
+            (host, query) -> new HostAnswer.Classes(Map.of(own, List.of("/libs/k.jar")), null),
             findings);
 
     assertThat(findings.all()).isEmpty();
@@ -141,7 +145,7 @@ class PluginsTest {
         .checkStart(
             cluster.host("node1"),
             deleted,
-            (host, query) -> new Answer.Tree(Map.of(REPORTER, "/libs/r.jar")),
+            (host, query) -> new HostAnswer.Classes(Map.of(REPORTER, List.of("/libs/r.jar")), null),
             findings);
     return findings.all().stream().map(Finding::level).toList();
   }

@@ -29,7 +29,7 @@ public final class ConnectorCluster implements NodeQueries {
 
   public final PlanContextBuilder hosts = PlanContextBuilder.kafka4();
   public final Map<String, ConnectorState> present = new TreeMap<>();
-  public final List<NodeQuery> queries = new CopyOnWriteArrayList<>();
+  public final List<NodeQuery<?>> queries = new CopyOnWriteArrayList<>();
   public Answer verdict = new ConnectAnswer.Validation(List.of(), List.of());
   public Answer awaited = new Answer.Text("running, 1 of 1 task running");
 
@@ -84,11 +84,11 @@ public final class ConnectorCluster implements NodeQueries {
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     return answer(query);
   }
 
-  public Answer answer(NodeQuery query) {
+  public Answer answer(NodeQuery<?> query) {
     queries.add(query);
     if (query instanceof ConnectQuery.Connectors) {
       return new ConnectAnswer.Connectors(new TreeMap<>(present));

@@ -160,11 +160,11 @@ public final class MirrorClusters implements NodeQueries {
   }
 
   @Override
-  public Answer ask(String host, NodeQuery.ReadOnly query) {
+  public Answer send(String host, NodeQuery.ReadOnly<?> query) {
     return answer(query);
   }
 
-  public Answer answer(NodeQuery query) {
+  public Answer answer(NodeQuery<?> query) {
     Answer given = answers.get(query.getClass());
     if (given != null) {
       return given;
@@ -195,7 +195,7 @@ public final class MirrorClusters implements NodeQueries {
     return new Answer.Text("done");
   }
 
-  private Answer read(NodeQuery query) {
+  private Answer read(NodeQuery<?> query) {
     MirrorRecord present = stored;
     if (query instanceof MirrorQuery.ReadTarget) {
       return new MirrorAnswer.Target(

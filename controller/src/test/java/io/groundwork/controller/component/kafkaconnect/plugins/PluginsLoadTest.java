@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.download.DownloadListener;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
-import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.controller.archive.InventoryArchives;
 import io.groundwork.controller.component.ArchiveSpec;
@@ -66,12 +65,8 @@ class PluginsLoadTest {
 
   private Verdict scan(String listing) {
     cluster.scan =
-        new Answer.Tree(
-            Map.of(
-                PluginScan.LISTING,
-                listing,
-                PluginScan.BUILT_IN,
-                "org.apache.kafka.connect.json.JsonConverter"));
+        new HostAnswer.Plugins(
+            listing, List.of("org.apache.kafka.connect.json.JsonConverter"), null);
     return gates().get(0).check(cluster);
   }
 

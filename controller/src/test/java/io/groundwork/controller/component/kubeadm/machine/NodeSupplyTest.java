@@ -77,7 +77,7 @@ class NodeSupplyTest {
 
   @Test
   void aModuleThatModprobeDoesNotFindIsAnError() {
-    node.answers.put(NodeQuery.ExitCode.class, new Answer.Text("1"));
+    node.answers.put(NodeQuery.ExitCode.class, new Answer.Numeric(1));
     cluster.facts("w1").kernel("6.8.0-1-kvm").fileSystems("overlay");
     assertThat(check("kubeadm"))
         .containsExactly(
@@ -86,7 +86,7 @@ class NodeSupplyTest {
 
   @Test
   void el10GetsTheModulesOfItsRunningKernelBeforeTheyAreLoaded() {
-    node.answers.put(NodeQuery.ExitCode.class, new Answer.Text("1"));
+    node.answers.put(NodeQuery.ExitCode.class, new Answer.Numeric(1));
     cluster.facts("w1").kernel("6.12.0-55.9.1.el10_0.x86_64").fileSystems("overlay");
     assertThat(trial().versions()).containsEntry("kernel-modules-extra", "6.12.0-55.9.1.el10_0");
     assertThat(cluster.resources("kubeadm", "w1").get(0).id()).contains("kernel-modules-extra");

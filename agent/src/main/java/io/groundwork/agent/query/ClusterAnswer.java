@@ -1,0 +1,56 @@
+package io.groundwork.agent.query;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An answer about what Kafka, ZooKeeper or Kubernetes stores. */
+public sealed interface ClusterAnswer extends Answer {
+
+  /** The data of znodes, without the roots that do not exist. */
+  record Znodes(Map<String, String> byPath) implements ClusterAnswer {}
+
+  /**
+   * The members of a KRaft cluster.
+   *
+   * @param brokers host:port of each broker that is not fenced, by id
+   * @param controller id of the active controller; null if there is none
+   */
+  record Registry(Map<Integer, String> brokers, @Nullable Integer controller)
+      implements ClusterAnswer {}
+
+  /** The voters in a controller's metadata: host:port by ID/LISTENER. */
+  record Voters(Map<String, String> addresses) implements ClusterAnswer {}
+
+  /**
+   * The number of partitions that are being reassigned.
+   *
+   * @param examples the first of them, separated by commas
+   * @param throttle the lowest replication throttle of a broker in bytes per second; null for none
+   */
+  record Reassignments(int count, String examples, @Nullable Long throttle)
+      implements ClusterAnswer {}
+
+  /** The level of each feature, and the values of the dynamic broker defaults. */
+  record Settings(Map<String, String> byName) implements ClusterAnswer {
+    /** Returns the level of a feature. Kafka does not list those that are off, at level 0. */
+    public int level(String feature) {
+      return Integer.parseInt(byName.getOrDefault(feature, "0"));
+    }
+  }
+
+  /**
+   * The users and ACLs of a cluster: "granted" by the text of an ACL, or by {@link
+   * KafkaQuery.Accounts#USER} and a name, unless the user has another password.
+   */
+  record Accounts(Map<String, String> states) implements ClusterAnswer {}
+
+  /**
+   * The unified diff of each object that would change, by its kind and name; empty for a new one.
+   *
+   * @param conflicts the fields that others have set in the meantime; empty if there are none
+   */
+  record Differences(Map<String, String> byObject, String conflicts) implements ClusterAnswer {}
+
+  /** Secrets by the names that stand for them in a resource's configuration. */
+  record Credentials(Map<String, String> byName) implements ClusterAnswer {}
+}

@@ -1,0 +1,113 @@
+package io.groundwork.agent.query;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An answer about the files, processes and ports of a host. */
+public sealed interface HostAnswer extends Answer {
+
+  /**
+   * What a TLS server shows.
+   *
+   * @param digest SHA-256 of its certificate
+   * @param chainDigest SHA-256 of its whole chain
+   * @param authorities names of the CAs that it accepts, separated by semicolons
+   */
+  record Certificate(String digest, String chainDigest, String authorities) implements HostAnswer {}
+
+  /**
+   * How an export can be used. For root and the other user, it has the uid that owns the written
+   * file, or the reason why there is no file.
+   *
+   * @param type nfs or nfs4
+   */
+  record NfsAccess(String type, String root, String user) implements HostAnswer {}
+
+  /** The names in directories, without the directories that do not exist. */
+  record Listings(Map<String, List<String>> byDirectory) implements HostAnswer {
+    /** Returns the names in a directory; none if it does not exist. */
+    public List<String> names(String directory) {
+      return byDirectory.getOrDefault(directory, List.of());
+    }
+  }
+
+  /**
+   * The jars that have each class, without the classes that no jar has.
+   *
+   * @param unchecked says which directory is not installed yet; null if the search was made
+   */
+  record Classes(Map<String, List<String>> jarsByClass, @Nullable String unchecked)
+      implements HostAnswer {}
+
+  /**
+   * What Kafka's tool says about plug-ins.
+   *
+   * @param listing what it has printed and logged, without the lines of stack traces
+   * @param builtIn the classes that the release itself brings
+   * @param unchecked says which directory is not installed yet; null if the tool has run
+   */
+  record Plugins(String listing, List<String> builtIn, @Nullable String unchecked)
+      implements HostAnswer {}
+
+  /** The first file without a copy in each subdirectory; none if the directory is missing. */
+  record Uncopied(Map<String, String> bySubdirectory) implements HostAnswer {}
+
+  /** The ids that log directories have for each topic, separated by blanks. */
+  record TopicIds(Map<String, String> byTopic) implements HostAnswer {}
+
+  /** {@code FILE sets VALUE} for each kernel setting that is overridden. */
+  record SysctlOverrides(Map<String, String> byKey) implements HostAnswer {}
+
+  /**
+   * The state of a unit in systemd, and the activity of its main process.
+   *
+   * @param pid 0 if no process runs
+   * @param downSeconds time since the state changed; null if a process runs, or if it is unknown
+   * @param bytes read and written so far; null without a process, or if the kernel does not count
+   * @param journal the last lines of the process
+   */
+  record UnitActivity(
+      boolean isInstalled,
+      String active,
+      String sub,
+      int pid,
+      @Nullable Long downSeconds,
+      @Nullable Long bytes,
+      String journal)
+      implements HostAnswer {}
+
+  /**
+   * The paths that exist.
+   *
+   * @param real each of them without links
+   * @param taken all of them except empty directories
+   */
+  record Paths(Map<String, String> real, List<String> taken) implements HostAnswer {}
+
+  /**
+   * The present boot.
+   *
+   * @param id the random id that the kernel creates at every boot
+   * @param system the state that systemd reports: starting, running, stopping and others
+   * @param recordText the content of {@link RebootQuery#RECORD}; null if there is none
+   */
+  record Boot(String id, String system, @Nullable String recordText) implements HostAnswer {}
+
+  /**
+   * Whether the system asks for a reboot.
+   *
+   * @param reason null if it does not
+   * @param doubt set if it does not, but lacks the tool that would know
+   */
+  record RebootNeed(@Nullable String reason, @Nullable String doubt) implements HostAnswer {}
+
+  /**
+   * The state of a user's command.
+   *
+   * @param exitCode null while it runs, and if it was killed
+   * @param output its last lines
+   */
+  record Command(boolean isRunning, @Nullable Integer exitCode, String output)
+      implements HostAnswer {}
+}
