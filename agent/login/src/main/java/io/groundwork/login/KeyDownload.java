@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Downloads the public keys of an OAuth provider from the address that its issuer announces. */
 final class KeyDownload {
-  private static final int MILLIS = 4000;
+  private static final int SOCKET_MILLIS = 4000;
 
   private final String issuer;
   private final @Nullable Path authority;
@@ -36,8 +36,8 @@ final class KeyDownload {
   /** Returns the keys as a JSON Web Key Set. */
   String keys() throws IOException, GeneralSecurityException, JoseException {
     Get client = new Get();
-    client.setConnectTimeout(MILLIS);
-    client.setReadTimeout(MILLIS);
+    client.setConnectTimeout(SOCKET_MILLIS);
+    client.setReadTimeout(SOCKET_MILLIS);
     client.setRetries(0);
     if (authority != null) {
       client.setTrustedCertificates(certificates(authority));

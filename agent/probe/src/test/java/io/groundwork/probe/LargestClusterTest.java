@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 class LargestClusterTest {
   private static final int TOPICS = 1000;
   private static final int PARTITIONS_OF_TOPIC = ClusterLimits.PARTITIONS / TOPICS;
-  private static final int MILLIS = 600_000;
+  private static final int QUERY_MILLIS = 600_000;
 
   @Test
   void allAnswersFitIntoTheHeapsOfProbeAndAgent() throws Exception {
@@ -81,9 +81,9 @@ class LargestClusterTest {
   void oneMorePartitionIsNotListedUnlessMostAreLeftOut() throws Exception {
     GeneratedKafka kafka = new GeneratedKafka(1, ClusterLimits.PARTITIONS + 1);
     kafka.withoutLeader.add(new TopicPartition(GeneratedKafka.topic(0), 7));
-    KafkaLayouts layouts = new KafkaLayouts(kafka.admin(), new QueryDeadline(MILLIS));
+    KafkaLayouts layouts = new KafkaLayouts(kafka.admin(), new QueryDeadline(QUERY_MILLIS));
 
-    assertThatThrownBy(() -> layouts.read(new KafkaQuery.Layout(Map.of(), List.of(), MILLIS)))
+    assertThatThrownBy(() -> layouts.read(new KafkaQuery.Layout(Map.of(), List.of(), QUERY_MILLIS)))
         .isInstanceOfSatisfying(
             UnansweredException.class, e -> assertThat(e.isPermanent()).isTrue())
         .hasMessageStartingWith("the cluster has more than 250,000 partitions");
@@ -91,7 +91,7 @@ class LargestClusterTest {
             layouts
                 .read(
                     new KafkaQuery.Layout(
-                        Map.of(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, MILLIS))
+                        Map.of(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, QUERY_MILLIS))
                 .partitions())
         .extracting(PartitionLayout::number)
         .containsExactly(7);
@@ -112,7 +112,7 @@ class LargestClusterTest {
             "group-" + (1000 + at), first, at < 5 ? TOPICS : first + 10, GeneratedKafka.END - 1);
       }
       Admin admin = kafka.admin();
-      QueryDeadline time = new QueryDeadline(MILLIS);
+      QueryDeadline time = new QueryDeadline(QUERY_MILLIS);
       MetadataSource source = MetadataSource.ofBrokers("");
       KafkaMetadataReader reader = new KafkaMetadataReader(admin, time);
       List<String> topics = List.copyOf(reader.topicNames());
@@ -125,27 +125,34 @@ class LargestClusterTest {
           1,
           snapshots
               .get(0)
-              .countByHealth(new KafkaQuery.Partitions(source, all, List.of(), true, 100, MILLIS)));
+              .countByHealth(
+                  new KafkaQuery.Partitions(source, all, List.of(), true, 100, QUERY_MILLIS)));
       out.sendLong(1, new ConsumerLagReader(admin, time).read(kafka.groups.size()));
       out.sendLong(
           1, new ProcessReports(admin, time).offlineDirectories(snapshots.get(1).registered()));
       snapshots.clear();
       out.sendLong(
           1,
-          new KafkaLayouts(admin, time).read(new KafkaQuery.Layout(Map.of(), List.of(), MILLIS)));
-      out.sendLong(1, reader.listAssignments(new KafkaQuery.Assignments(source, all, MILLIS)));
+          new KafkaLayouts(admin, time)
+              .read(new KafkaQuery.Layout(Map.of(), List.of(), QUERY_MILLIS)));
       out.sendLong(
-          1, new TopicStates(admin, time).read(new TopicQuery.Describe("", topics, true, MILLIS)));
+          1, reader.listAssignments(new KafkaQuery.Assignments(source, all, QUERY_MILLIS)));
+      out.sendLong(
+          1,
+          new TopicStates(admin, time)
+              .read(new TopicQuery.Describe("", topics, true, QUERY_MILLIS)));
       out.sendLong(
           1,
           new TopicMeasurement(admin, time)
-              .read(new TopicQuery.Measure("", topics, Map.of(), MILLIS)));
+              .read(new TopicQuery.Measure("", topics, Map.of(), QUERY_MILLIS)));
       MigrationAnswer.Names names = new ClusterContents(admin, time).names();
       out.sendLong(1, names);
       out.sendLong(
           1,
           new ClusterContents(admin, time)
-              .offsets(new MigrationQuery.Offsets("", names.groups(), names.partitions(), MILLIS)));
+              .offsets(
+                  new MigrationQuery.Offsets(
+                      "", names.groups(), names.partitions(), QUERY_MILLIS)));
       // All settings of this many topics would not fit at once.
       Admin many = new GeneratedKafka(50_000, 1).admin();
       Set<String> manyTopics = new AdminPages(many, time).topicNames();

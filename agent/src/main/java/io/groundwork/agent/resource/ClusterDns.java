@@ -29,7 +29,7 @@ public record ClusterDns(boolean forwards) implements Resource {
   private static final String NAMESPACE = "kube-system";
   private static final Pattern COREFILE =
       Pattern.compile("\"Corefile\":\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
-  private static final int MILLIS = 30_000;
+  private static final int KUBECTL_MILLIS = 30_000;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @Override
@@ -60,7 +60,8 @@ public record ClusterDns(boolean forwards) implements Resource {
   /** Returns CoreDNS's configuration as the content of a JSON string; empty if it is unknown. */
   private static String corefile(NodeView node) {
     String path = "/api/v1/namespaces/" + NAMESPACE + "/configmaps/coredns";
-    String json = node.ask(new KubernetesQuery.Read(path, MILLIS)).mapOrElse(Answer.Text::text, "");
+    String json =
+        node.ask(new KubernetesQuery.Read(path, KUBECTL_MILLIS)).mapOrElse(Answer.Text::text, "");
     Matcher found = COREFILE.matcher(json);
     return found.find() ? found.group(1) : "";
   }
@@ -68,7 +69,8 @@ public record ClusterDns(boolean forwards) implements Resource {
   private static boolean isDown(NodeView node) {
     List<String> ready = List.of(".status.readyReplicas");
     KubernetesQuery.Objects query =
-        new KubernetesQuery.Objects("deployments", NAMESPACE, "k8s-app=kube-dns", ready, MILLIS);
+        new KubernetesQuery.Objects(
+            "deployments", NAMESPACE, "k8s-app=kube-dns", ready, KUBECTL_MILLIS);
     return node.ask(query).matches(table -> table.text().isBlank());
   }
 

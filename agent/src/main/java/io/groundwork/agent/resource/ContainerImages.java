@@ -33,7 +33,7 @@ public record ContainerImages(String name, String algorithm, String digest, long
   private static final String RECORDS = "images";
   private static final String FILE = "images.tar";
   private static final int MOST = 1 << 20;
-  private static final int MILLIS = 30_000;
+  private static final int LIST_MILLIS = 30_000;
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
   @Override
@@ -57,7 +57,7 @@ public record ContainerImages(String name, String algorithm, String digest, long
     }
     TreeSet<String> missing = new TreeSet<>();
     new String(node.read(record(), MOST), StandardCharsets.UTF_8).lines().forEach(missing::add);
-    QueryResult<Answer.Text> present = node.ask(new KubernetesQuery.Images(MILLIS));
+    QueryResult<Answer.Text> present = node.ask(new KubernetesQuery.Images(LIST_MILLIS));
     if (!present.isAnswered()) {
       return Drift.of("images", "unknown, the container runtime does not answer", "present");
     }

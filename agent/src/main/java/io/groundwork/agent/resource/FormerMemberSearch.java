@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the former member of a service, among the running processes and in the node's records. */
 public final class FormerMemberSearch {
-  private static final int MILLIS = 60_000;
+  private static final int SEARCH_MILLIS = 60_000;
 
   private final NodeView node;
   private final List<FormerProcess> processes;
@@ -32,7 +32,7 @@ public final class FormerMemberSearch {
   FormerMemberSearch(NodeView node) throws IOException {
     this.node = node;
     this.processes =
-        node.ask(new FormerProcesses.Query(MILLIS))
+        node.ask(new FormerProcesses.Query(SEARCH_MILLIS))
             .orThrow(why -> new IOException("the running processes cannot be listed: " + why))
             .processes();
   }

@@ -41,7 +41,7 @@ public record KafkaCertificate(
     String key,
     String trusted)
     implements KafkaResource {
-  private static final int MILLIS = 5000;
+  private static final int HANDSHAKE_MILLIS = 5000;
   private static final int RELOAD_MILLIS = 20_000;
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final long PAUSE_MILLIS = 200;
@@ -70,7 +70,7 @@ public record KafkaCertificate(
     if (!seen.isAnswered()) {
       // A closed port belongs to a process that starts, with the new files. One that is only slow
       // may still accept retired keys.
-      if (!machine.ask(new NodeQuery.Connect(host, port, MILLIS)).isAnswered()) {
+      if (!machine.ask(new NodeQuery.Connect(host, port, HANDSHAKE_MILLIS)).isAnswered()) {
         return Drift.NONE;
       }
       seen = seen(machine);
@@ -80,7 +80,7 @@ public record KafkaCertificate(
 
   /** Returns what the process shows. */
   private QueryResult<HostAnswer.Certificate> seen(NodeView machine) {
-    return machine.ask(new NodeQuery.TlsServer(host, port, MILLIS));
+    return machine.ask(new NodeQuery.TlsServer(host, port, HANDSHAKE_MILLIS));
   }
 
   private Drift compare(QueryResult<HostAnswer.Certificate> result) {

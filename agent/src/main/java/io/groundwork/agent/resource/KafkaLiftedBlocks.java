@@ -22,7 +22,7 @@ import java.util.List;
 public record KafkaLiftedBlocks(String unit, String brokers, List<String> names)
     implements KafkaResource {
   private static final String LIFTED = "lifted";
-  private static final int MILLIS = 30_000;
+  private static final int ACL_MILLIS = 30_000;
 
   @Override
   public String id() {
@@ -37,7 +37,8 @@ public record KafkaLiftedBlocks(String unit, String brokers, List<String> names)
       names.forEach(name -> drift.compare(name, KafkaResource.unknown(broker), LIFTED));
       return drift.drift();
     }
-    QueryResult<MirrorAnswer.Blocks> blocks = node.ask(new MirrorQuery.ReadBlocks(brokers, MILLIS));
+    QueryResult<MirrorAnswer.Blocks> blocks =
+        node.ask(new MirrorQuery.ReadBlocks(brokers, ACL_MILLIS));
     if (blocks.isAnswered()) {
       blocks.answer().all().stream()
           .filter(block -> names.contains(block.name()))
@@ -55,7 +56,7 @@ public record KafkaLiftedBlocks(String unit, String brokers, List<String> names)
   public void apply(Node node, Drift drift) throws IOException {
     for (String name : names) {
       if (drift.has(name)) {
-        String unused = node.change(new MirrorQuery.LiftBlock(brokers, name, MILLIS));
+        String unused = node.change(new MirrorQuery.LiftBlock(brokers, name, ACL_MILLIS));
       }
     }
     BrokerAgreement.await(this, node);

@@ -30,7 +30,7 @@ public record KafkaVoter(
     implements Resource {
   private static final String KEY = "directory.id=";
   private static final int MOST = 4096;
-  private static final int MILLIS = 120_000;
+  private static final int ADD_VOTER_MILLIS = 120_000;
 
   @Override
   public String id() {
@@ -79,7 +79,8 @@ public record KafkaVoter(
     }
     String unused =
         node.change(
-            new KafkaQuery.AddVoter(controllers, controller, present, listener, endpoint, MILLIS));
+            new KafkaQuery.AddVoter(
+                controllers, controller, present, listener, endpoint, ADD_VOTER_MILLIS));
     node.write(record, (present + "\n").getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
   }
 }

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 public record KubernetesNodeLabels(
     String component, String node, Map<String, String> labels, List<String> taints)
     implements Resource {
-  private static final int MILLIS = 30_000;
+  private static final int KUBECTL_MILLIS = 30_000;
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String LABEL = "label ";
   private static final String TAINT = "taint";
@@ -66,7 +66,7 @@ public record KubernetesNodeLabels(
             ".spec.taints",
             ".metadata.annotations." + annotation());
     QueryResult<Answer.Text> found =
-        view.ask(new KubernetesQuery.Objects("nodes", "", "", columns, MILLIS));
+        view.ask(new KubernetesQuery.Objects("nodes", "", "", columns, KUBECTL_MILLIS));
     if (!found.isAnswered()) {
       return missing("labels", "unknown: " + found.why());
     }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * @param path the file on the node that contains the manifest, written by an earlier resource
  */
 public record KubernetesObjects(String name, String manifest, String path) implements Resource {
-  private static final int MILLIS = 60_000;
+  private static final int KUBECTL_MILLIS = 60_000;
   private static final int LONGEST_FILE = 8 << 20;
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String NEW_KIND = "no matches for kind";
@@ -70,7 +70,7 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     if (text.isEmpty()) {
       return Drift.of("manifest", "not on the node yet", "applied");
     }
-    QueryResult<ClusterAnswer.Differences> result = node.ask(new Differences(text, MILLIS));
+    QueryResult<ClusterAnswer.Differences> result = node.ask(new Differences(text, KUBECTL_MILLIS));
     if (!result.isAnswered()) {
       return NEW_NAMESPACE.matcher(result.why()).find()
           ? Drift.of("namespace", "missing", "present, with these objects")
@@ -202,7 +202,7 @@ public record KubernetesObjects(String name, String manifest, String path) imple
       for (ObjectName object : objects(text(node, manifest, path))) {
         KubernetesQuery.Objects query =
             new KubernetesQuery.Objects(
-                object.kind(), object.namespace(), "", List.of(".metadata.name"), MILLIS);
+                object.kind(), object.namespace(), "", List.of(".metadata.name"), KUBECTL_MILLIS);
         if (node.ask(query).orThrow().text().lines().anyMatch(object.name()::equals)) {
           drift.add(new Difference(object.toString(), "present", ""));
         }

@@ -35,7 +35,7 @@ public record PulsarTokens(String path, String namespace, String release, List<S
     implements Resource {
   private static final int KEY_BITS = 2048;
   private static final int MOST = 1 << 20;
-  private static final int MILLIS = 30_000;
+  private static final int KUBECTL_MILLIS = 30_000;
   private static final String KEYS = "asymmetric-key";
   private static final List<String> COLUMNS =
       List.of(".metadata.name", ".data.PRIVATEKEY", ".data.PUBLICKEY");
@@ -104,7 +104,7 @@ public record PulsarTokens(String path, String namespace, String release, List<S
   /** Returns the private and the public key that the cluster has; empty if it has none. */
   private Optional<List<String>> keysInCluster(NodeView node) throws IOException {
     Answer.Text secrets =
-        node.ask(new KubernetesQuery.Objects("secrets", namespace, "", COLUMNS, MILLIS))
+        node.ask(new KubernetesQuery.Objects("secrets", namespace, "", COLUMNS, KUBECTL_MILLIS))
             .orThrow(why -> new IOException("the keys in the cluster cannot be read: " + why));
     return secrets
         .text()

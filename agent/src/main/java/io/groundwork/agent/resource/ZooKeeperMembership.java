@@ -29,7 +29,7 @@ public record ZooKeeperMembership(String config, List<String> members, int port,
   private static final int MOST = 1 << 16;
 
   /** Enough for two elections, which take a few seconds each. */
-  private static final int MILLIS = 60_000;
+  private static final int RECONFIG_MILLIS = 60_000;
 
   public ZooKeeperMembership {
     members = List.copyOf(members);
@@ -84,6 +84,6 @@ public record ZooKeeperMembership(String config, List<String> members, int port,
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     String unused =
-        node.change(new NodeQuery.ZkMembers("127.0.0.1:" + port, members, secret, MILLIS));
+        node.change(new NodeQuery.ZkMembers("127.0.0.1:" + port, members, secret, RECONFIG_MILLIS));
   }
 }

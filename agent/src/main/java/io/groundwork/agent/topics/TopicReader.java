@@ -25,7 +25,7 @@ public record TopicReader(String brokers, QueryTarget cluster) {
   /** The most topics for one query or resource, which must fit into one message to the agent. */
   public static final int BATCH = 1000;
 
-  private static final int MILLIS = 15_000;
+  private static final int DESCRIBE_MILLIS = 15_000;
   private static final int MILLIS_PER_TOPIC = 30;
 
   /** The policies of a topic before and after a change. */
@@ -85,7 +85,7 @@ public record TopicReader(String brokers, QueryTarget cluster) {
   }
 
   private static int millis(List<?> topics) {
-    return MILLIS + MILLIS_PER_TOPIC * topics.size();
+    return DESCRIBE_MILLIS + MILLIS_PER_TOPIC * topics.size();
   }
 
   private <A extends Answer> A ask(NodeQuery.ReadOnly<A> query) throws IOException {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
       "  groundwork kubeconfig -i hosts.yaml -o ~/.kube/prod"
     })
 public final class KubeconfigCommand extends HostCommand {
-  private static final int MILLIS = 20_000;
+  private static final int READ_FILE_MILLIS = 20_000;
 
   @Option(
       names = {"-o", "--output-file"},
@@ -70,7 +70,7 @@ public final class KubeconfigCommand extends HostCommand {
     }
     String host = KubernetesCluster.of(reached).orElse(cluster).controlPlane().name();
     QueryResult<Answer.Text> config =
-        context.sessionPool().ask(host, new KubernetesQuery.AdminConfig(MILLIS));
+        context.sessionPool().ask(host, new KubernetesQuery.AdminConfig(READ_FILE_MILLIS));
     String next = "Create the cluster first: groundwork install -i " + all.file();
     target.write(config.orThrow(why -> context.refuse(host, "no kubeconfig", why, next)).text());
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);

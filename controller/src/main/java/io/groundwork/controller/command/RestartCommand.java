@@ -74,7 +74,7 @@ public final class RestartCommand extends HostCommand {
     return dryRun ? CommandKind.PLAN_OVERVIEW : CommandKind.RESTART;
   }
 
-  private static final int MILLIS = 10_000;
+  private static final int SYSTEMD_MILLIS = 10_000;
 
   @Override
   public void run(RunContext context) {
@@ -123,7 +123,7 @@ public final class RestartCommand extends HostCommand {
    */
   private static ServiceRestarted renewed(RunContext context, String host, Service service) {
     QueryResult<Answer.Numeric> pid =
-        context.sessionPool().ask(host, new NodeQuery.MainProcess(service.unit(), MILLIS));
+        context.sessionPool().ask(host, new NodeQuery.MainProcess(service.unit(), SYSTEMD_MILLIS));
     if (pid.isAnswered()) {
       return new ServiceRestarted(service.unit(), (int) pid.answer().value());
     }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.diagnosis;
 
-import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import java.util.Optional;
 import java.util.Set;
 

@@ -3,7 +3,6 @@ package io.groundwork.controller.diagnosis;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.groundwork.controller.diagnosis.PresentState.Symptom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -144,32 +143,6 @@ public final class KnownCauses {
                 + " has an invalid row (expected name, pattern, means and next) before line "
                 + parser.currentLocation().getLineNr());
       }
-    }
-  }
-
-  /**
-   * A known cause that was found in a text.
-   *
-   * @param name of the row in the table; empty for an error that has no row
-   * @param meaning what is wrong
-   * @param next what to do next
-   * @param line the original line with the message
-   * @param isPermanent whether the failure repeats at every start until the cause is fixed
-   * @param symptom what the host must show while the cause holds; null if that cannot be asked
-   * @param subject the path, name or address that has the symptom
-   */
-  public record RecognizedCause(
-      String name,
-      String meaning,
-      String next,
-      String line,
-      boolean isPermanent,
-      @Nullable Symptom symptom,
-      String subject) {
-
-    /** Describes a line of a log for which the table has no explanation. */
-    static RecognizedCause withoutRow(String meaning, String next, String line) {
-      return new RecognizedCause("", meaning, next, line, false, null, "");
     }
   }
 

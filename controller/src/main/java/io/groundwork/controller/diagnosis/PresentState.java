@@ -3,7 +3,6 @@ package io.groundwork.controller.diagnosis;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryTarget;
-import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public record PresentState(
   public static final PresentState UNKNOWN =
       new PresentState(query -> new Answer.Failure("not asked", true), "", List.of(), null);
 
-  private static final int MILLIS = 5000;
+  private static final int QUERY_MILLIS = 5000;
 
   /** A file system has room with this many bytes, or a twentieth of its size if that is less. */
   private static final long ROOM = 64L << 20;
@@ -45,22 +44,6 @@ public record PresentState(
 
   private static final Pattern PATH = Pattern.compile("(?<=\\s)/[^\\s:(),]+");
   private static final Pattern ADDRESS = Pattern.compile("(?:.*/)?\\[?([^\\[\\]]+)]?:([0-9]{1,5})");
-
-  /** What must be true now if a cause holds. */
-  public enum Symptom {
-    /** A file system of the service has no room. */
-    FULL,
-    /** The subject, a path, is on a file system that is mounted read-only. */
-    READ_ONLY,
-    /** The service's user cannot read or write the subject, a path. */
-    DENIED,
-    /** A process listens on the subject, an address with a port. */
-    LISTENING,
-    /** The subject, a name, cannot be resolved. */
-    UNRESOLVED,
-    /** The subject, an address with a port, accepts no connection. */
-    SILENT
-  }
 
   /** Returns what the host shows in place of the symptom of a cause; empty if it may hold. */
   Optional<String> contradiction(RecognizedCause cause) {
@@ -132,19 +115,21 @@ public record PresentState(
   }
 
   private List<Answer.Disk> disks(List<String> paths) {
-    return host.ask(new NodeQuery.DiskUsage(paths, MILLIS))
+    return host.ask(new NodeQuery.DiskUsage(paths, QUERY_MILLIS))
         .mapOrElse(Answer.Disks::disks, List.of());
   }
 
   private boolean succeeds(String... command) {
-    return host.ask(new NodeQuery.ExitCode(List.of(command), MILLIS))
+    return host.ask(new NodeQuery.ExitCode(List.of(command), QUERY_MILLIS))
         .matches(exit -> exit.value() == 0);
   }
 
   private boolean accepts(String address) {
     Matcher parts = ADDRESS.matcher(address);
     return parts.matches()
-        && host.ask(new NodeQuery.Connect(parts.group(1), Integer.parseInt(parts.group(2)), MILLIS))
+        && host.ask(
+                new NodeQuery.Connect(
+                    parts.group(1), Integer.parseInt(parts.group(2)), QUERY_MILLIS))
             .isAnswered();
   }
 }

@@ -197,7 +197,7 @@ public final class ReportFactory {
    * waits.
    */
   private static final class LiveRefresh implements EventView {
-    private static final long MILLIS = 500;
+    private static final long REFRESH_MILLIS = 500;
     private final ConsoleView view;
     private final ScheduledExecutorService clock;
 
@@ -210,7 +210,9 @@ public final class ReportFactory {
                 thread.setDaemon(true);
                 return thread;
               });
-      var unused = clock.scheduleWithFixedDelay(view::tick, MILLIS, MILLIS, TimeUnit.MILLISECONDS);
+      var unused =
+          clock.scheduleWithFixedDelay(
+              view::tick, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Random;
 
 /** Measures the clock, the upload speed and the ports of a host. */
 final class NodeMeasurements {
-  private static final long MILLIS = 15_000;
+  private static final long REPLY_MILLIS = 15_000;
   private static final int CLOCK_READINGS = 3;
 
   /** The size of a test message in bytes. A frame can hold at most 1 MiB. */
@@ -34,7 +34,8 @@ final class NodeMeasurements {
       long began = System.nanoTime();
       long told =
           agentRequests
-              .send(new Request.ReadClock(), Reply.ClockTime.class, MILLIS, "reading the clock")
+              .send(
+                  new Request.ReadClock(), Reply.ClockTime.class, REPLY_MILLIS, "reading the clock")
               .millis();
       long nanos = System.nanoTime() - began;
       if (nanos < shortest) {
@@ -54,13 +55,16 @@ final class NodeMeasurements {
     new Random(1).nextBytes(bytes);
     String text = Base64.getEncoder().encodeToString(bytes);
     agentRequests.send(
-        new Request.MeasureSpeed(text), Reply.Done.class, MILLIS, "measuring the connection speed");
+        new Request.MeasureSpeed(text),
+        Reply.Done.class,
+        REPLY_MILLIS,
+        "measuring the connection speed");
     long began = System.nanoTime();
     for (int i = 0; i < BALLAST_ROUNDS; i++) {
       agentRequests.send(
           new Request.MeasureSpeed(text),
           Reply.Done.class,
-          MILLIS,
+          REPLY_MILLIS,
           "measuring the connection speed");
     }
     double seconds = Math.max(1, System.nanoTime() - began) / 1e9;
@@ -69,7 +73,10 @@ final class NodeMeasurements {
 
   List<String> open(List<PortEndpoint> endpoints, int millis) {
     return tried(
-        endpoints, new Request.OpenListeners(endpoints, millis), MILLIS, "opening test ports");
+        endpoints,
+        new Request.OpenListeners(endpoints, millis),
+        REPLY_MILLIS,
+        "opening test ports");
   }
 
   private List<String> tried(
@@ -84,13 +91,13 @@ final class NodeMeasurements {
 
   void shut() {
     agentRequests.send(
-        new Request.CloseListeners(), Reply.Done.class, MILLIS, "closing test ports");
+        new Request.CloseListeners(), Reply.Done.class, REPLY_MILLIS, "closing test ports");
   }
 
   List<String> knock(List<PortEndpoint> endpoints, int timeoutMillis) {
     Request request = new Request.TestConnections(endpoints, timeoutMillis);
     long rounds = 1L + endpoints.size() / 64;
-    long limit = rounds * timeoutMillis + MILLIS;
+    long limit = rounds * timeoutMillis + REPLY_MILLIS;
     return tried(endpoints, request, limit, "testing connections");
   }
 }

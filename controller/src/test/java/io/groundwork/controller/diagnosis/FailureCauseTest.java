@@ -2,7 +2,6 @@ package io.groundwork.controller.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -3,7 +3,6 @@ package io.groundwork.controller.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.diagnosis.KnownCauses.Cause;
-import io.groundwork.controller.diagnosis.KnownCauses.RecognizedCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

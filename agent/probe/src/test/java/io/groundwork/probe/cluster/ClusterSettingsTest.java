@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reads and changes features, defaults, and the minimum of topics that follows from them. */
 class ClusterSettingsTest {
-  private static final int MILLIS = 20_000;
+  private static final int QUERY_MILLIS = 20_000;
   private static final String MINIMUM = TopicMinimums.SETTING;
   private final FakeAdmin cluster = new FakeAdmin();
 
@@ -47,12 +47,12 @@ class ClusterSettingsTest {
 
   private Answer change(Map<String, String> features, Map<String, String> defaults)
       throws Exception {
-    return new ClusterSettings(cluster.admin(), new QueryDeadline(MILLIS))
-        .change(new KafkaQuery.ChangeClusterSettings("b:9092", features, defaults, MILLIS));
+    return new ClusterSettings(cluster.admin(), new QueryDeadline(QUERY_MILLIS))
+        .change(new KafkaQuery.ChangeClusterSettings("b:9092", features, defaults, QUERY_MILLIS));
   }
 
   private Map<String, Integer> minimums() throws Exception {
-    return new TopicMinimums(cluster.admin(), new QueryDeadline(MILLIS))
+    return new TopicMinimums(cluster.admin(), new QueryDeadline(QUERY_MILLIS))
         .ofTopics(cluster.topics.keySet(), List.of(0, 1, 2));
   }
 
@@ -62,7 +62,7 @@ class ClusterSettingsTest {
         ConfigResource.Type.BROKER, "", ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, MINIMUM, "2");
     cluster.set(
         ConfigResource.Type.BROKER, "", ConfigSource.STATIC_BROKER_CONFIG, "num.partitions", "3");
-    assertThat(new ClusterSettings(cluster.admin(), new QueryDeadline(MILLIS)).read())
+    assertThat(new ClusterSettings(cluster.admin(), new QueryDeadline(QUERY_MILLIS)).read())
         .isEqualTo(new ClusterAnswer.Settings(Map.of("metadata.version", "29", MINIMUM, "2")));
   }
 
@@ -132,7 +132,7 @@ class ClusterSettingsTest {
 
   @Test
   void onlyADeletedTopicIsLeftOut() throws Exception {
-    TopicMinimums minimums = new TopicMinimums(cluster.admin(), new QueryDeadline(MILLIS));
+    TopicMinimums minimums = new TopicMinimums(cluster.admin(), new QueryDeadline(QUERY_MILLIS));
     cluster.refusals.add(new UnknownTopicOrPartitionException("deleted"));
     assertThat(minimums.ofTopics(List.of("orders"), List.of())).isEmpty();
     cluster.refusals.add(new TimeoutException("the broker does not answer"));

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the state of three brokers, 0 to 2, from the brokers themselves. */
 class KafkaMetadataReaderTest {
-  private static final int MILLIS = 20_000;
+  private static final int QUERY_MILLIS = 20_000;
   private static final MetadataSource SOURCE = MetadataSource.ofBrokers("b:9092");
   private static final BrokerSet ONE = new BrokerSet(List.of(1), false);
   private final FakeAdmin cluster = new FakeAdmin();
 
   private KafkaMetadataReader reader() {
-    return new KafkaMetadataReader(cluster.admin(), new QueryDeadline(MILLIS));
+    return new KafkaMetadataReader(cluster.admin(), new QueryDeadline(QUERY_MILLIS));
   }
 
   @Test
@@ -64,7 +64,7 @@ class KafkaMetadataReaderTest {
             reader()
                 .snapshot(true)
                 .countByHealth(
-                    new KafkaQuery.Partitions(SOURCE, ONE, List.of("b"), true, 3, MILLIS));
+                    new KafkaQuery.Partitions(SOURCE, ONE, List.of("b"), true, 3, QUERY_MILLIS));
     assertThat(counted.registeredBrokers()).containsExactly(0, 1, 2);
     assertThat(counted.controller()).isEqualTo(3000);
     assertThat(counted.assignedBrokers()).containsExactly(0, 1, 2);
@@ -80,7 +80,7 @@ class KafkaMetadataReaderTest {
     cluster.topic("a", List.of(0, 1), List.of(0));
     cluster.topic("b", List.of(1, 2), List.of(), 1);
     cluster.topic("c", List.of(0, 2), List.of(0, 2));
-    assertThat(reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, MILLIS)))
+    assertThat(reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, QUERY_MILLIS)))
         .isEqualTo(
             new Answer.AssignedPartitions(
                 List.of(0, 1, 2),
@@ -95,7 +95,7 @@ class KafkaMetadataReaderTest {
     cluster.topics.put("deleted", null);
     Answer.AssignedPartitions assigned =
         (Answer.AssignedPartitions)
-            reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, MILLIS));
+            reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, QUERY_MILLIS));
     assertThat(assigned.partitions()).extracting(PartitionReplicas::topic).containsExactly("a");
   }
 }

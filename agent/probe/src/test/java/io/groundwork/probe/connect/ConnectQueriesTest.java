@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectQueriesTest {
-  private static final int MILLIS = 20_000;
+  private static final int QUERY_MILLIS = 20_000;
   private static final String VALIDATE = "PUT /connector-plugins/a.Source/config/validate";
   private static final Map<String, String> SHOP = Map.of("connector.class", "a.Source");
 
@@ -50,7 +50,7 @@ class ConnectQueriesTest {
 
   @Test
   void aWorkerIsHealthyOnlyAfterItsStart() {
-    ConnectQuery<?> health = new ConnectQuery.Health(port, MILLIS);
+    ConnectQuery<?> health = new ConnectQuery.Health(port, QUERY_MILLIS);
     assertThat(ask(health))
         .isEqualTo(failure("/health is missing: the worker is starting, or older than 3.9", false));
 
@@ -69,7 +69,7 @@ class ConnectQueriesTest {
   @Test
   void anotherServerOnThePortIsNamedWithoutQuotingIt() {
     worker.on("GET /health", 200, "hunter2");
-    assertThat(ask(new ConnectQuery.Health(port, MILLIS)))
+    assertThat(ask(new ConnectQuery.Health(port, QUERY_MILLIS)))
         .isEqualTo(failure("the answer is not JSON; is this the port of a worker?", false));
   }
 
@@ -79,7 +79,7 @@ class ConnectQueriesTest {
         "GET /connector-plugins?connectorsOnly=false",
         200,
         "[{'class':'a.Source','type':'source','version':'1'},{'class':'a.Map','type':'predicate'}]");
-    assertThat(ask(new ConnectQuery.Plugins(port, MILLIS)))
+    assertThat(ask(new ConnectQuery.Plugins(port, QUERY_MILLIS)))
         .isEqualTo(
             new ConnectAnswer.Plugins(
                 List.of(
@@ -109,7 +109,7 @@ class ConnectQueriesTest {
 
     Instance failed =
         new Instance(State.FAILED, "c2:8083", "SqlException: refused Hint: db://shop:********@db1");
-    assertThat(ask(new ConnectQuery.Connectors(port, MILLIS)))
+    assertThat(ask(new ConnectQuery.Connectors(port, QUERY_MILLIS)))
         .isEqualTo(
             new ConnectAnswer.Connectors(
                 Map.of(
@@ -135,7 +135,7 @@ class ConnectQueriesTest {
           {'definition':null,'value':{'name':'url','value':'db://u:hunter2@h','errors':['db://u:hunter2@h\\nis down']}}]}""");
     Map<String, String> settings = Map.of("connector.class", "a.Source", "pin", "1234");
 
-    assertThat(ask(new ConnectQuery.Validate(port, settings, MILLIS)))
+    assertThat(ask(new ConnectQuery.Validate(port, settings, QUERY_MILLIS)))
         .isEqualTo(
             new ConnectAnswer.Validation(
                 List.of(new SettingError("url", "db://u:********@h is down")), List.of("pin")));
@@ -144,7 +144,7 @@ class ConnectQueriesTest {
   @Test
   void anExceptionOfTheValidationIsItsVerdictButATimeoutIsNone() {
     worker.refuses(VALIDATE, 500, "Invalid value x").refuses(VALIDATE, 500, "Request timed out");
-    ConnectQuery<?> query = new ConnectQuery.Validate(port, SHOP, MILLIS);
+    ConnectQuery<?> query = new ConnectQuery.Validate(port, SHOP, QUERY_MILLIS);
 
     assertThat(ask(query))
         .isEqualTo(
@@ -164,9 +164,9 @@ class ConnectQueriesTest {
 
     Position position =
         new Position(Map.of("topic", "t", "partition", "0"), Map.of("offset", "9007199254740993"));
-    assertThat(ask(new ConnectQuery.Offsets(port, "a b", MILLIS)))
+    assertThat(ask(new ConnectQuery.Offsets(port, "a b", QUERY_MILLIS)))
         .isEqualTo(new ConnectAnswer.Offsets(List.of(position)));
-    assertThat(ask(new ConnectQuery.Offsets(port, "x", MILLIS)))
+    assertThat(ask(new ConnectQuery.Offsets(port, "x", QUERY_MILLIS)))
         .isEqualTo(failure("Connector x not found", true));
   }
 
@@ -178,7 +178,7 @@ class ConnectQueriesTest {
         .refuses(put, 500, "IO Error trying to forward REST request: Connection refused")
         .on(put, 201, "{}");
 
-    assertThat(ask(new ConnectQuery.Put(port, "shop", SHOP, Target.RUNNING, MILLIS)))
+    assertThat(ask(new ConnectQuery.Put(port, "shop", SHOP, Target.RUNNING, QUERY_MILLIS)))
         .isEqualTo(new Answer.Text("shop is stored"));
     assertThat(worker.requests)
         .hasSize(3)
@@ -188,7 +188,7 @@ class ConnectQueriesTest {
   @Test
   void invalidSettingsAreNotSentAgain() {
     worker.refuses("PUT /connectors/shop/config", 400, "1 error(s):\\nNo such database");
-    assertThat(ask(new ConnectQuery.Put(port, "shop", SHOP, Target.RUNNING, MILLIS)))
+    assertThat(ask(new ConnectQuery.Put(port, "shop", SHOP, Target.RUNNING, QUERY_MILLIS)))
         .isEqualTo(failure("1 error(s): No such database", true));
     assertThat(worker.requests).hasSize(1);
   }
@@ -199,7 +199,7 @@ class ConnectQueriesTest {
         .on("POST /connectors", 201, "{}")
         .refuses("POST /connectors", 409, "Connector shop already exists")
         .on("PUT /connectors/shop/config", 200, "{}");
-    ConnectQuery<?> put = new ConnectQuery.Put(port, "shop", SHOP, Target.STOPPED, MILLIS);
+    ConnectQuery<?> put = new ConnectQuery.Put(port, "shop", SHOP, Target.STOPPED, QUERY_MILLIS);
 
     assertThat(ask(put)).isInstanceOf(Answer.Text.class);
     assertThat(worker.requests)
@@ -215,7 +215,8 @@ class ConnectQueriesTest {
     String tasks = "POST /connectors/shop/restart?includeTasks=true&onlyFailed=true";
     worker.on("POST /connectors/shop/restart", 204, "").on(tasks, 202, "{}");
 
-    assertThat(ask(new ConnectQuery.Restart(port, "shop", MILLIS))).isInstanceOf(Answer.Text.class);
+    assertThat(ask(new ConnectQuery.Restart(port, "shop", QUERY_MILLIS)))
+        .isInstanceOf(Answer.Text.class);
     assertThat(worker.requests).containsExactly("POST /connectors/shop/restart", tasks);
   }
 
@@ -224,21 +225,23 @@ class ConnectQueriesTest {
     worker
         .refuses("POST /connectors/shop/restart", 500, "Failed to start connector: shop")
         .on("POST /connectors/shop/restart?includeTasks=true&onlyFailed=true", 202, "{}");
-    assertThat(ask(new ConnectQuery.Restart(port, "shop", MILLIS))).isInstanceOf(Answer.Text.class);
+    assertThat(ask(new ConnectQuery.Restart(port, "shop", QUERY_MILLIS)))
+        .isInstanceOf(Answer.Text.class);
   }
 
   @Test
   void aStateIsAcceptedWithoutABody() {
     worker.on("PUT /connectors/shop/pause", 202, "");
-    assertThat(ask(new ConnectQuery.SetState(port, "shop", Target.PAUSED, MILLIS)))
+    assertThat(ask(new ConnectQuery.SetState(port, "shop", Target.PAUSED, QUERY_MILLIS)))
         .isEqualTo(new Answer.Text("shop is to be paused"));
   }
 
   @Test
   void thePageOfAStartingWorkerDoesNotProveThatAConnectorIsGone() {
-    ConnectQuery<?> delete = new ConnectQuery.Delete(port, "shop", MILLIS);
+    ConnectQuery<?> delete = new ConnectQuery.Delete(port, "shop", QUERY_MILLIS);
     assertThat(ask(delete)).isEqualTo(failure("HTTP status 404", false));
-    assertThat(ask(new ConnectQuery.ReachLeader(port, MILLIS))).isInstanceOf(Answer.Failure.class);
+    assertThat(ask(new ConnectQuery.ReachLeader(port, QUERY_MILLIS)))
+        .isInstanceOf(Answer.Failure.class);
 
     worker.refuses("DELETE /connectors/shop", 404, "Connector shop not found");
     assertThat(ask(delete)).isEqualTo(new Answer.Text("shop does not exist"));
@@ -255,7 +258,8 @@ class ConnectQueriesTest {
               + "','worker_id':'c1:8083','trace':'a.Refusal: no'}]}}}");
     }
     return ask(
-        new ConnectQuery.Await(port, "shop", Target.RUNNING, true, 150, failureMillis, MILLIS));
+        new ConnectQuery.Await(
+            port, "shop", Target.RUNNING, true, 150, failureMillis, QUERY_MILLIS));
   }
 
   @Test
@@ -266,7 +270,7 @@ class ConnectQueriesTest {
 
   @Test
   void aFormerFailureIsGivenTimeToEnd() {
-    assertThat(await(MILLIS, "FAILED", "FAILED", "RUNNING"))
+    assertThat(await(QUERY_MILLIS, "FAILED", "FAILED", "RUNNING"))
         .isEqualTo(new Answer.Text("running, 1 of 1 task running"));
   }
 
@@ -287,15 +291,15 @@ class ConnectQueriesTest {
     try (FakeWorker encrypted = new FakeWorker(server)) {
       encrypted.on("GET /connector-plugins?connectorsOnly=false", 200, "[]");
       RestEndpoint endpoint = encrypted.endpoint(certificate);
-      assertThat(ask(new ConnectQuery.Plugins(endpoint, MILLIS)))
+      assertThat(ask(new ConnectQuery.Plugins(endpoint, QUERY_MILLIS)))
           .isEqualTo(new ConnectAnswer.Plugins(List.of()));
 
       RestEndpoint otherName = new RestEndpoint("localhost", endpoint.port(), certificate);
-      assertThat(ask(new ConnectQuery.Plugins(otherName, MILLIS)))
+      assertThat(ask(new ConnectQuery.Plugins(otherName, QUERY_MILLIS)))
           .isInstanceOf(Answer.Failure.class);
     }
     var missing = new RestEndpoint.Certificate("missing.pem", "missing.pem");
-    assertThat(ask(new ConnectQuery.Plugins(worker.endpoint(missing), MILLIS)))
+    assertThat(ask(new ConnectQuery.Plugins(worker.endpoint(missing), QUERY_MILLIS)))
         .asString()
         .contains("the certificate in missing.pem cannot be used");
   }

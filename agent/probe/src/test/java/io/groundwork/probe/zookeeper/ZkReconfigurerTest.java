@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ZkReconfigurerTest {
-  private static final int MILLIS = 30_000;
+  private static final int RECONFIG_MILLIS = 30_000;
 
   /**
    * Digest of {@code super:geheim}. It is written out because ZooKeeper's class that computes
@@ -120,7 +120,7 @@ class ZkReconfigurerTest {
               "127.0.0.1:" + clientPorts.get(0),
               IntStream.of(members).mapToObj(id -> memberLines.get(id - 1)).toList(),
               directory.resolve(secret).toString(),
-              MILLIS));
+              RECONFIG_MILLIS));
     } finally {
       queryDispatcher.close();
     }

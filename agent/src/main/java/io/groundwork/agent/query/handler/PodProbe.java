@@ -18,7 +18,7 @@ import java.util.List;
  * PodProbe DNS_SERVER NAME HOST:PORT...}. Exits with 1 after the first target that does not answer.
  */
 public final class PodProbe {
-  private static final int MILLIS = 3000;
+  private static final int SOCKET_MILLIS = 3000;
   private static final int DNS_PORT = 53;
   private static final int ATTEMPTS = 3;
   private static final int ID = 0x6777;
@@ -60,13 +60,13 @@ public final class PodProbe {
     String host = target.substring(0, colon);
     int port = Integer.parseInt(target.substring(colon + 1));
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), MILLIS);
+      socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), SOCKET_MILLIS);
     } catch (ConnectException e) {
       if (!String.valueOf(e.getMessage()).contains("refused")) {
         throw new IOException("pod " + host + " cannot be reached: " + e.getMessage(), e);
       }
     } catch (SocketTimeoutException e) {
-      throw new IOException("pod " + host + " does not answer within " + MILLIS + " ms", e);
+      throw new IOException("pod " + host + " does not answer within " + SOCKET_MILLIS + " ms", e);
     } catch (IOException e) {
       throw new IOException("pod " + host + " cannot be reached: " + e.getMessage(), e);
     }
@@ -77,7 +77,7 @@ public final class PodProbe {
     byte[] question = question(name);
     byte[] answer = new byte[512];
     try (DatagramSocket socket = new DatagramSocket()) {
-      socket.setSoTimeout(MILLIS);
+      socket.setSoTimeout(SOCKET_MILLIS);
       for (int attempt = 1; ; attempt++) {
         socket.send(new DatagramPacket(question, question.length, server));
         try {

@@ -14,7 +14,7 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
   /** The phase of a pod whose main containers have not started yet. */
   public static final String WAITING = "Pending";
 
-  private static final int MILLIS = 30_000;
+  private static final int KUBECTL_MILLIS = 30_000;
 
   /**
    * One attempt of helm.
@@ -98,7 +98,7 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
   private Map<String, String> list(String kind, String selector, String column) throws IOException {
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects(
-            kind, namespace, selector, List.of(".metadata.name", column), MILLIS);
+            kind, namespace, selector, List.of(".metadata.name", column), KUBECTL_MILLIS);
     Map<String, String> cells = new TreeMap<>();
     node.ask(query)
         .orThrow()

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads what kubectl and kubeadm of different releases print. */
 class KubernetesCommandsTest {
-  private static final int MILLIS = 60_000;
+  private static final int QUERY_MILLIS = 60_000;
   private static final String KEY = "0123456789abcdef".repeat(4);
   private static final String JOIN =
       "kubeadm join 10.0.0.1:6443 --token abcdef.0123456789abcdef"
@@ -78,7 +78,7 @@ class KubernetesCommandsTest {
     assertThat(
             answer(
                 new KubernetesQuery.Objects(
-                    "nodes", "", "a=b", List.of(".metadata.name", ".spec.x"), MILLIS)))
+                    "nodes", "", "a=b", List.of(".metadata.name", ".spec.x"), QUERY_MILLIS)))
         .isEqualTo(new Answer.Text("cp1\tTrue\t\nw1\tFalse\t"));
     assertThat(commands.get(0))
         .endsWith(
@@ -93,7 +93,7 @@ class KubernetesCommandsTest {
         diff("apps.v1.StatefulSet.kafka.broker", "@@ -1,3 +1,3 @@", " spec:", "-  a: 1", "+  a: 2")
             + diff("v1.Namespace..kafka", "@@ -0,0 +1,2 @@", "+kind: Namespace", "+x: y")
             + diff("rbac.authorization.k8s.io.v1.ClusterRole..system:x.y", "@@ -1 +1 @@", "-a"));
-    assertThat(answer(new Differences("kind: StatefulSet\n", MILLIS)))
+    assertThat(answer(new Differences("kind: StatefulSet\n", QUERY_MILLIS)))
         .isEqualTo(
             new ClusterAnswer.Differences(
                 Map.of(
@@ -124,13 +124,13 @@ class KubernetesCommandsTest {
       "   name: settings"
     };
     prints(1, diff("v1.ConfigMap.kafka.settings", lines));
-    assertThat(answer(new Differences("x", MILLIS)))
+    assertThat(answer(new Differences("x", QUERY_MILLIS)))
         .isEqualTo(new ClusterAnswer.Differences(Map.of(), ""));
 
     List<String> more = new ArrayList<>(Arrays.asList(lines));
     more.addAll(List.of(" data:", "-  time: 5", "+  time: 6"));
     prints(1, diff("v1.ConfigMap.kafka.settings", more.toArray(String[]::new)));
-    assertThat(answer(new Differences("x", MILLIS)))
+    assertThat(answer(new Differences("x", QUERY_MILLIS)))
         .isEqualTo(
             new ClusterAnswer.Differences(
                 Map.of(
@@ -150,7 +150,7 @@ class KubernetesCommandsTest {
             "-  TOKEN: b2xk",
             "+  TOKEN: bmV3",
             " kind: Secret"));
-    assertThat(answer(new Differences("x", MILLIS)))
+    assertThat(answer(new Differences("x", QUERY_MILLIS)))
         .isEqualTo(
             new ClusterAnswer.Differences(
                 Map.of(
@@ -168,7 +168,7 @@ class KubernetesCommandsTest {
             + " \"kubectl-edit\" using apps/v1:\n- .spec.replicas\n- .spec.paused\n"
             + "Please review the fields above--they currently have other managers.\n");
     prints(1, diff("apps.v1.Deployment.x.y", "@@ -1 +1 @@", "-replicas: 2", "+replicas: 3"));
-    assertThat(answer(new Differences("x", MILLIS)))
+    assertThat(answer(new Differences("x", QUERY_MILLIS)))
         .isEqualTo(
             new ClusterAnswer.Differences(
                 Map.of("Deployment x/y", "-replicas: 2\n+replicas: 3\n"),
@@ -180,7 +180,7 @@ class KubernetesCommandsTest {
   @Test
   void anInvalidManifestIsAFailure() {
     prints(2, "error: error validating \"/run/x\": unknown field \"spec.replica\"\n");
-    assertThat(answer(new Differences("x", MILLIS)))
+    assertThat(answer(new Differences("x", QUERY_MILLIS)))
         .isEqualTo(
             new Answer.Failure(
                 "error validating \"/run/x\": unknown field \"spec.replica\"", false));
@@ -189,7 +189,7 @@ class KubernetesCommandsTest {
   @Test
   void workersGetATokenAndControlPlanesACertificateKey() throws IOException {
     prints(0, "W1219 10:00:00.1 7 configset.go:348] cannot validate component configs\n" + JOIN);
-    assertThat(answer(new JoinCredentials("", MILLIS)))
+    assertThat(answer(new JoinCredentials("", QUERY_MILLIS)))
         .isEqualTo(
             new ClusterAnswer.Credentials(
                 Map.of("token", "abcdef.0123456789abcdef", "ca-hash", "sha256:" + KEY)));
@@ -198,7 +198,8 @@ class KubernetesCommandsTest {
     prints(0, JOIN);
     prints(0, "[upload-certs] Storing the certificates\n[upload-certs] Using key:\n" + KEY + "\n");
     assertThat(
-            ((ClusterAnswer.Credentials) answer(new JoinCredentials("kind: X\n", MILLIS))).byName())
+            ((ClusterAnswer.Credentials) answer(new JoinCredentials("kind: X\n", QUERY_MILLIS)))
+                .byName())
         .containsEntry("certificate-key", KEY);
     assertThat(files).containsExactly("kind: X\n");
     expectNoFilesLeft();
@@ -211,15 +212,15 @@ class KubernetesCommandsTest {
     prints(
         1,
         "The connection to the server a:1 was refused - did you specify the right host or port?");
-    assertThat(answer(new JoinCredentials("", MILLIS))).isEqualTo(expected);
+    assertThat(answer(new JoinCredentials("", QUERY_MILLIS))).isEqualTo(expected);
     prints(1, "error: Get \"https://a:1/openapi\": dial tcp a:1: connect: connection refused\n");
-    assertThat(answer(new JoinCredentials("", MILLIS))).isEqualTo(expected);
+    assertThat(answer(new JoinCredentials("", QUERY_MILLIS))).isEqualTo(expected);
   }
 
   @Test
   void anUnexpectedOutputIsNotShownBecauseItMayContainTheToken() {
     prints(0, "abcdef.0123456789abcdef\n");
-    assertThat(answer(new JoinCredentials("", MILLIS)))
+    assertThat(answer(new JoinCredentials("", QUERY_MILLIS)))
         .isEqualTo(new Answer.Failure("kubeadm did not return a token", false));
   }
 
@@ -228,7 +229,7 @@ class KubernetesCommandsTest {
     prints(0, "");
     prints(0, "node/w1 drained");
     prints(0, "node \"w1\" deleted\n");
-    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, MILLIS)))
+    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, QUERY_MILLIS)))
         .isEqualTo(new Answer.Text("node \"w1\" deleted"));
     assertThat(commands.get(1))
         .endsWith("drain w1 --ignore-daemonsets --delete-emptydir-data --timeout=55s");
@@ -236,11 +237,11 @@ class KubernetesCommandsTest {
     commands.clear();
     prints(0, "");
     prints(0, "node \"w1\" deleted\n");
-    Answer unused = answer(new KubernetesQuery.RemoveNode("w1", true, MILLIS));
+    Answer unused = answer(new KubernetesQuery.RemoveNode("w1", true, QUERY_MILLIS));
     assertThat(commands).hasSize(2);
 
     prints(1, "Error from server (NotFound): nodes \"w1\" not found\n");
-    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, MILLIS)))
+    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, QUERY_MILLIS)))
         .isEqualTo(new Answer.Text("the cluster does not list w1"));
   }
 
@@ -252,7 +253,7 @@ class KubernetesCommandsTest {
       prints(0, unschedulable);
       prints(1, "node/w1 cordoned\n" + refused + refused);
       prints(0, "node/w1 uncordoned");
-      assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, MILLIS)))
+      assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, QUERY_MILLIS)))
           .isEqualTo(new Answer.Failure("node/w1 cordoned; " + refused.strip(), false));
       assertThat(commands.stream().anyMatch(command -> command.endsWith("uncordon w1")))
           .isEqualTo(unschedulable.isEmpty());
@@ -268,7 +269,7 @@ class KubernetesCommandsTest {
         "error: cannot delete Pods not managed by ReplicationController, ReplicaSet, Job, DaemonSet"
             + " or StatefulSet (use --force to override): default/shell\n");
     prints(0, "node/w1 uncordoned");
-    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, MILLIS)))
+    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, QUERY_MILLIS)))
         .isEqualTo(
             new Answer.Failure(
                 "cannot delete Pods not managed by ReplicationController, ReplicaSet, Job,"
@@ -281,7 +282,7 @@ class KubernetesCommandsTest {
     prints(0, "");
     prints(1, "error: cannot delete daemonsets.apps \"check\" not found: kube-system/check-x\n");
     prints(0, "node/w1 uncordoned");
-    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, MILLIS)))
+    assertThat(answer(new KubernetesQuery.RemoveNode("w1", false, QUERY_MILLIS)))
         .isEqualTo(
             new Answer.Failure(
                 "cannot delete daemonsets.apps \"check\" not found: kube-system/check-x", false));
@@ -298,7 +299,8 @@ class KubernetesCommandsTest {
         "0::/kubepods.slice/kubepods-pod" + pod.replace('-', '_') + ".slice/cri-x.scope\n");
     prints(1, "pod 10.244.2.3 does not answer within 3000 ms\n");
     KubernetesQuery<?> query =
-        new KubernetesQuery.PodConnections(pod, List.of("10.244.2.3:1"), "10.96.0.10", "a", MILLIS);
+        new KubernetesQuery.PodConnections(
+            pod, List.of("10.244.2.3:1"), "10.96.0.10", "a", QUERY_MILLIS);
     assertThat(answer(query))
         .isEqualTo(new Answer.Failure("pod 10.244.2.3 does not answer within 3000 ms", false));
     assertThat(commands.get(0))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Only the shell really runs in these tests. All other programs, systemctl too, are recorded. */
 @Timeout(60)
 class RebootQueriesTest {
-  private static final int MILLIS = 30_000;
+  private static final int QUERY_MILLIS = 30_000;
 
   @TempDir Path root;
   private final List<String> programs = new ArrayList<>();
@@ -57,22 +57,23 @@ class RebootQueriesTest {
   }
 
   private Answer start(String attempt, String command) {
-    return ask(new RebootQuery.StartCommand(attempt, command, MILLIS));
+    return ask(new RebootQuery.StartCommand(attempt, command, QUERY_MILLIS));
   }
 
   private HostAnswer.Command end() throws InterruptedException {
-    while (read(new CommandState(MILLIS)).isRunning()) {
+    while (read(new CommandState(QUERY_MILLIS)).isRunning()) {
       Thread.sleep(10);
     }
-    return read(new CommandState(MILLIS));
+    return read(new CommandState(QUERY_MILLIS));
   }
 
   @Test
   void onlyTheBootThatTheRunHasSeenIsEnded() {
-    assertThat(ask(new RebootQuery.Reboot("other", MILLIS))).isInstanceOf(Answer.Failure.class);
+    assertThat(ask(new RebootQuery.Reboot("other", QUERY_MILLIS)))
+        .isInstanceOf(Answer.Failure.class);
     assertThat(programs).isEmpty();
 
-    assertThat(ask(new RebootQuery.Reboot("first", MILLIS))).isInstanceOf(Answer.Text.class);
+    assertThat(ask(new RebootQuery.Reboot("first", QUERY_MILLIS))).isInstanceOf(Answer.Text.class);
     assertThat(programs).containsExactly("systemctl reboot");
   }
 
@@ -104,7 +105,8 @@ class RebootQueriesTest {
     assertThat(start("one", command).toString()).contains("is still running");
     assertThat(start("two", "true")).isInstanceOf(Answer.Failure.class);
     put("proc/sys/kernel/random/boot_id", "second\n");
-    assertThat(read(new CommandState(MILLIS))).isEqualTo(new HostAnswer.Command(false, null, ""));
+    assertThat(read(new CommandState(QUERY_MILLIS)))
+        .isEqualTo(new HostAnswer.Command(false, null, ""));
 
     put("proc/sys/kernel/random/boot_id", "first\n");
     Files.delete(root.resolve("hold"));
@@ -116,44 +118,44 @@ class RebootQueriesTest {
     put("hold", "");
     start("one", "while [ -e " + root.resolve("hold") + " ]; do sleep 0.05; done");
 
-    Answer refused = ask(new RebootQuery.Reboot("first", MILLIS));
+    Answer refused = ask(new RebootQuery.Reboot("first", QUERY_MILLIS));
     Files.delete(root.resolve("hold"));
     end();
 
     assertThat(refused.toString()).contains("Failure", "still running");
     assertThat(programs).isEmpty();
-    assertThat(ask(new RebootQuery.Reboot("first", MILLIS))).isInstanceOf(Answer.Text.class);
+    assertThat(ask(new RebootQuery.Reboot("first", QUERY_MILLIS))).isInstanceOf(Answer.Text.class);
   }
 
   @Test
   void debianAsksWithAFileOrWithAKernelThatCameAfterTheBoot() throws IOException {
     put("boot/vmlinuz-6.1.0-30", "");
     put("proc/stat", "cpu 1\nbtime 99999999999\n");
-    assertThat(read(new Needed(MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
+    assertThat(read(new Needed(QUERY_MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
 
     put("proc/stat", "cpu 1\nbtime 1000\n");
-    assertThat(read(new Needed(MILLIS)).reason()).startsWith("/boot/vmlinuz-6.1.0-30");
+    assertThat(read(new Needed(QUERY_MILLIS)).reason()).startsWith("/boot/vmlinuz-6.1.0-30");
 
     put("run/reboot-required", "");
-    assertThat(read(new Needed(MILLIS)).reason()).isEqualTo("/run/reboot-required exists");
+    assertThat(read(new Needed(QUERY_MILLIS)).reason()).isEqualTo("/run/reboot-required exists");
   }
 
   @Test
   void anErrorOfDnfIsNoRequestForAReboot() throws IOException {
     put("usr/bin/dnf", "");
-    assertThat(read(new Needed(MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
+    assertThat(read(new Needed(QUERY_MILLIS))).isEqualTo(new HostAnswer.RebootNeed(null, null));
     assertThat(programs).containsExactly("dnf needs-restarting -r");
 
     result =
         new CommandResult(1, "  * glibc\n\nReboot is required to fully utilize these updates.");
-    assertThat(read(new Needed(MILLIS)))
+    assertThat(read(new Needed(QUERY_MILLIS)))
         .hasNoNullFieldsOrPropertiesExcept("doubt")
         .hasAllNullFieldsOrPropertiesExcept("reason");
     result = new CommandResult(1, "No such command: needs-restarting.");
-    assertThat(read(new Needed(MILLIS)))
+    assertThat(read(new Needed(QUERY_MILLIS)))
         .isEqualTo(new HostAnswer.RebootNeed(null, "needs-restarting is not installed"));
     result = new CommandResult(1, "Error: rpmdb open failed");
-    assertThat(ask(new Needed(MILLIS))).isInstanceOf(Answer.Failure.class);
+    assertThat(ask(new Needed(QUERY_MILLIS))).isInstanceOf(Answer.Failure.class);
   }
 
   @Test
@@ -167,7 +169,7 @@ class RebootQueriesTest {
 
     assertThat(start("first attempt", "echo patched"))
         .isEqualTo(new Answer.Text("the command has succeeded in the interrupted run"));
-    assertThat(read(new RebootQuery.CommandState(MILLIS)))
+    assertThat(read(new RebootQuery.CommandState(QUERY_MILLIS)))
         .isEqualTo(new HostAnswer.Command(false, 0, "patched"));
   }
 }

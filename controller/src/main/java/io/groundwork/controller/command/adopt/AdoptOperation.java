@@ -47,7 +47,7 @@ public record AdoptOperation(
     StarterArchives archives,
     boolean isSharedAccepted)
     implements Operation {
-  private static final int MILLIS = 60_000;
+  private static final int SEARCH_MILLIS = 60_000;
 
   /**
    * Returns an inventory that only says how to log in.
@@ -122,7 +122,7 @@ public record AdoptOperation(
     FormerProcesses found =
         context
             .sessionPool()
-            .ask(host.name(), new FormerProcesses.Query(MILLIS))
+            .ask(host.name(), new FormerProcesses.Query(SEARCH_MILLIS))
             .orThrow(
                 why -> context.refuse(host.name(), "processes not found", why, "Run adopt again."));
     Facts facts = Objects.requireNonNull(reached.facts().get(host.name()));

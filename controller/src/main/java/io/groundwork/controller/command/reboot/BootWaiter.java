@@ -93,7 +93,8 @@ final class BootWaiter {
   private Session connect(Host host, @Nullable String formerBoot) {
     Session session = context.runInputs().connector().open(host);
     try {
-      QueryResult<HostAnswer.Boot> boot = session.ask(new RebootQuery.Boot(RebootHost.MILLIS));
+      QueryResult<HostAnswer.Boot> boot =
+          session.ask(new RebootQuery.Boot(RebootHost.QUERY_MILLIS));
       if (boot.matches(now -> now.system().equals("stopping"))) {
         throw notUp(host, "it is shutting down");
       }

@@ -52,7 +52,7 @@ interface MachineGate extends Gate {
       String running =
           "still running; see " + RebootQuery.COMMAND_DIRECTORY + "/command and /output";
       return Verdict.of(
-          nodeQueries.ask(host, new CommandState(RebootHost.MILLIS)),
+          nodeQueries.ask(host, new CommandState(RebootHost.QUERY_MILLIS)),
           command ->
               command.isRunning()
                   ? new Verdict.NotYet(running)
@@ -75,7 +75,8 @@ interface MachineGate extends Gate {
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       return Verdict.of(
-          nodeQueries.ask(host, new CommandState(RebootHost.MILLIS)), CommandSucceeded::evaluate);
+          nodeQueries.ask(host, new CommandState(RebootHost.QUERY_MILLIS)),
+          CommandSucceeded::evaluate);
     }
 
     private static Verdict evaluate(HostAnswer.Command command) {
@@ -112,7 +113,8 @@ interface MachineGate extends Gate {
     public Verdict check(NodeQueries nodeQueries) {
       List<String> paths = mounts.keySet().stream().sorted().toList();
       return Verdict.of(
-          nodeQueries.ask(host, new NodeQuery.DiskUsage(paths, RebootHost.MILLIS)), this::evaluate);
+          nodeQueries.ask(host, new NodeQuery.DiskUsage(paths, RebootHost.QUERY_MILLIS)),
+          this::evaluate);
     }
 
     private Verdict evaluate(Answer.Disks disks) {

@@ -64,7 +64,7 @@ record MachineReboot(
     context.cancellation().throwIfCancelled();
     Answer.Text remark =
         host.ask(
-            new RebootQuery.StartCommand(host.record().attempt(), command, RebootHost.MILLIS),
+            new RebootQuery.StartCommand(host.record().attempt(), command, RebootHost.QUERY_MILLIS),
             "the command was not started");
     if (!remark.text().isEmpty()) {
       host.note(remark.text());
@@ -111,10 +111,10 @@ record MachineReboot(
     session.recordOutcome("rebooted");
     try {
       QueryResult<Answer.Text> result =
-          session.ask(new RebootQuery.Reboot(boot, RebootHost.MILLIS));
+          session.ask(new RebootQuery.Reboot(boot, RebootHost.QUERY_MILLIS));
       if (!result.isAnswered()
           && session
-              .ask(new RebootQuery.Boot(RebootHost.MILLIS))
+              .ask(new RebootQuery.Boot(RebootHost.QUERY_MILLIS))
               .matches(now -> STAYS_UP.contains(now.system()))) {
         throw host.refuse("not rebooted", result.why());
       }

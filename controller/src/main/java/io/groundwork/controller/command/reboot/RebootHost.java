@@ -31,7 +31,7 @@ final class RebootHost {
   /** The name under which events of the round appear. */
   static final String COMPONENT = "reboot";
 
-  static final int MILLIS = 30_000;
+  static final int QUERY_MILLIS = 30_000;
 
   /** needs-restarting reads the whole package database. */
   private static final int NEEDED_MILLIS = 120_000;
@@ -61,7 +61,7 @@ final class RebootHost {
 
   /** Reads them again, after a reboot. */
   void refresh() {
-    HostAnswer.Boot state = ask(new Boot(MILLIS), "cannot read its boot id");
+    HostAnswer.Boot state = ask(new Boot(QUERY_MILLIS), "cannot read its boot id");
     boot = state.id();
     recordText = state.recordText();
     try {
@@ -111,7 +111,8 @@ final class RebootHost {
   boolean runsEarlierCommand(RebootOptions options) {
     boolean isOwn = options.command() != null && isInRound();
     return !isOwn
-        && ask(new CommandState(MILLIS), "cannot read the state of the last command").isRunning();
+        && ask(new CommandState(QUERY_MILLIS), "cannot read the state of the last command")
+            .isRunning();
   }
 
   /** Checks whether the host has a record of this round. */
@@ -171,7 +172,8 @@ final class RebootHost {
   }
 
   private Map<String, String> mounts(List<String> directories) {
-    Answer.Disks disks = ask(new NodeQuery.DiskUsage(directories, MILLIS), "cannot read its disks");
+    Answer.Disks disks =
+        ask(new NodeQuery.DiskUsage(directories, QUERY_MILLIS), "cannot read its disks");
     Map<String, String> mounts = new TreeMap<>();
     disks.disks().forEach(disk -> mounts.put(disk.directory(), disk.mountPoint()));
     return mounts;

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
  * since when the others have been away.
  */
 public final class ServiceStates {
-  private static final int MILLIS = 5000;
+  private static final int SYSTEMD_MILLIS = 5000;
 
   /** The program and the command, without options. */
   private static final Pattern SHORT_COMMAND = Pattern.compile("^(\\S+ \\S+).*", Pattern.DOTALL);
@@ -162,7 +162,9 @@ public final class ServiceStates {
 
   private StatusLine describe(String component, Suspect service) {
     QueryResult<HostAnswer.UnitActivity> unit =
-        context.sessionPool().ask(service.host(), new NodeQuery.UnitWork(service.unit(), MILLIS));
+        context
+            .sessionPool()
+            .ask(service.host(), new NodeQuery.UnitWork(service.unit(), SYSTEMD_MILLIS));
     String text = unit.mapOrElse(seen -> service.unit() + describe(seen, service), unit.why());
     return new StatusLine(component, service.host(), "away", Level.ERROR, text + lastRun(service));
   }

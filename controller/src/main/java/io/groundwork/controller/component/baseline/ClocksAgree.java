@@ -19,7 +19,7 @@ import java.util.Map;
  * @param hosts whose clocks are compared with the median of all
  */
 record ClocksAgree(List<String> hosts) implements Gate {
-  private static final int MILLIS = 5000;
+  private static final int CLOCK_MILLIS = 5000;
 
   /**
    * Maximum difference from the median. Two hosts then differ by a second at most, the limit for
@@ -57,7 +57,7 @@ record ClocksAgree(List<String> hosts) implements Gate {
     for (String host : hosts) {
       long before = System.currentTimeMillis();
       long start = System.nanoTime();
-      QueryResult<Answer.Numeric> time = nodeQueries.ask(host, new NodeQuery.Clock(MILLIS));
+      QueryResult<Answer.Numeric> time = nodeQueries.ask(host, new NodeQuery.Clock(CLOCK_MILLIS));
       long way = (System.nanoTime() - start) / 1_000_000;
       if (!time.isAnswered()) {
         return Verdict.closed(time);

@@ -21,7 +21,7 @@ import java.time.Duration;
  * @param guard the kind of change: {@code firewall}
  */
 record ControllerCanReconnect(String host, String guard) implements Gate {
-  private static final int MILLIS = 10_000;
+  private static final int CONFIRM_MILLIS = 10_000;
 
   @Override
   public String name() {
@@ -47,12 +47,13 @@ record ControllerCanReconnect(String host, String guard) implements Gate {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    QueryResult<Answer.Text> here = nodeQueries.ask(host, new NodeQuery.Guarded(guard, MILLIS));
+    QueryResult<Answer.Text> here =
+        nodeQueries.ask(host, new NodeQuery.Guarded(guard, CONFIRM_MILLIS));
     if (here.matches(state -> state.text().equals(Confirmation.NONE))) {
       return new Verdict.Pass("no change awaits confirmation");
     }
     QueryResult<Answer.Text> fresh =
-        nodeQueries.askOverNewConnection(host, new NodeQuery.Confirm(guard, MILLIS));
+        nodeQueries.askOverNewConnection(host, new NodeQuery.Confirm(guard, CONFIRM_MILLIS));
     if (fresh.isAnswered()) {
       return new Verdict.Pass("confirmed over a new connection");
     }

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * that the cluster stores is in force already, whatever the former file says.
  */
 record FormerBrokerValues(PlanContext planContext, Brokers brokers) {
-  private static final int MILLIS = 8000;
+  private static final int CONFIGS_MILLIS = 8000;
 
   void check(NodeQueries nodeQueries, Findings findings) {
     List<Broker> pending =
@@ -34,7 +34,8 @@ record FormerBrokerValues(PlanContext planContext, Brokers brokers) {
             .toList();
     List<Integer> running =
         pending.stream().filter(broker -> broker.process().isListening()).map(Broker::id).toList();
-    KafkaQuery.Settings query = new KafkaQuery.Settings(brokers.servers(), false, running, MILLIS);
+    KafkaQuery.Settings query =
+        new KafkaQuery.Settings(brokers.servers(), false, running, CONFIGS_MILLIS);
     Map<Integer, List<Setting>> reported =
         running.isEmpty()
             ? Map.of()

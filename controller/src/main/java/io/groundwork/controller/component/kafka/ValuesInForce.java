@@ -44,7 +44,7 @@ final class ValuesInForce {
   private static final String CHECK = "values-in-force";
   private static final String SUBJECT = "the values in force";
   private static final String ENCRYPTED = "SSL://";
-  private static final int MILLIS = 8000;
+  private static final int CONFIGS_MILLIS = 8000;
 
   private final PlanContext planContext;
   private final Brokers brokers;
@@ -113,7 +113,9 @@ final class ValuesInForce {
     return component.equals(Controllers.NAME)
         && Controllers.of(planContext).orElseThrow().isStatic()
         && nodeQueries
-            .ask(brokers.queryHost(), new KafkaQuery.ClusterSettings(brokers.servers(), MILLIS))
+            .ask(
+                brokers.queryHost(),
+                new KafkaQuery.ClusterSettings(brokers.servers(), CONFIGS_MILLIS))
             .matches(all -> all.level(KafkaFeatures.METADATA) < KafkaFeatures.CONTROLLERS_ANSWER);
   }
 
@@ -121,11 +123,13 @@ final class ValuesInForce {
     List<Integer> ids = running.stream().map(Member::id).toList();
     if (component.equals(Broker.NAME)) {
       return nodeQueries.ask(
-          brokers.queryHost(), new KafkaQuery.Settings(brokers.servers(), false, ids, MILLIS));
+          brokers.queryHost(),
+          new KafkaQuery.Settings(brokers.servers(), false, ids, CONFIGS_MILLIS));
     }
     Controllers controllers = Controllers.of(planContext).orElseThrow();
     return nodeQueries.ask(
-        controllers.queryHost(), new KafkaQuery.Settings(controllers.servers(), true, ids, MILLIS));
+        controllers.queryHost(),
+        new KafkaQuery.Settings(controllers.servers(), true, ids, CONFIGS_MILLIS));
   }
 
   /** Returns the reachable members for which the inventory sets properties. */

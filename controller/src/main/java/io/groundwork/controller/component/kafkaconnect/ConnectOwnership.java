@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 
 /** Declares what the workers, the connectors and the mirrors own in Kafka. */
 record ConnectOwnership(PlanContext planContext) {
-  private static final int MILLIS = 20_000;
+  private static final int CONSUME_MILLIS = 20_000;
 
   private Inventory inventory() {
     return planContext.inventory();
@@ -145,7 +145,7 @@ record ConnectOwnership(PlanContext planContext) {
       String selected, Brokers brokers, NodeQueries nodeQueries) throws IOException {
     MirrorQuery.ReadTarget query =
         new MirrorQuery.ReadTarget(
-            ClusterLogin.ofMember(brokers.servers()), selection(selected), MILLIS);
+            ClusterLogin.ofMember(brokers.servers()), selection(selected), CONSUME_MILLIS);
     return nodeQueries.ask(brokers.queryHost(), query).orThrow().mirrors();
   }
 

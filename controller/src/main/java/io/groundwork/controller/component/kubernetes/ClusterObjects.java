@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * be compared with it. Finds nothing while there is no API server.
  */
 public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
-  private static final int MILLIS = 10_000;
+  private static final int KUBECTL_MILLIS = 10_000;
 
   /**
    * A persistent volume that a pod has claimed.
@@ -128,13 +128,13 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   /** Returns the files of a service as the API server has them, in JSON; empty if unknown. */
   public String configuration(StatefulService service) {
     String path = "/api/v1/namespaces/" + service.namespace() + "/configmaps/" + service.name();
-    return text(new KubernetesQuery.Read(path, MILLIS));
+    return text(new KubernetesQuery.Read(path, KUBECTL_MILLIS));
   }
 
   /** Tells a service of Groundwork from another one with the same name. */
   private boolean wasApplied(String component) {
     String directory = KubernetesCluster.manifests();
-    return ask(new NodeQuery.Names(List.of(directory), MILLIS))
+    return ask(new NodeQuery.Names(List.of(directory), KUBECTL_MILLIS))
         .matches(listings -> listings.names(directory).contains(component + ".yaml"));
   }
 
@@ -145,7 +145,7 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
 
   /** Does the same; empty if the API server does not answer. */
   Optional<List<List<String>>> answeredRows(String kind, List<String> columns) {
-    return ask(new KubernetesQuery.Objects(kind, "", "", columns, MILLIS))
+    return ask(new KubernetesQuery.Objects(kind, "", "", columns, KUBECTL_MILLIS))
         .map(
             text ->
                 text.text()

@@ -34,7 +34,7 @@ public record PodAddress(String name, int ordinal, String address, String node) 
                 service.namespace(),
                 StatefulService.selector(service.name()),
                 COLUMNS,
-                WorkloadReady.MILLIS));
+                WorkloadReady.KUBECTL_MILLIS));
     if (!list.isAnswered()) {
       return Verdict.closed(list);
     }

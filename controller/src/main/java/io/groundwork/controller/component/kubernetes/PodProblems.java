@@ -76,7 +76,7 @@ final class PodProblems {
     return nodeQueries.ask(
         gate.controlPlane(),
         new KubernetesQuery.Objects(
-            kind, gate.namespace(), selector, columns, WorkloadReady.MILLIS));
+            kind, gate.namespace(), selector, columns, WorkloadReady.KUBECTL_MILLIS));
   }
 
   private PodProblem problem(PodState pod) {
@@ -102,7 +102,7 @@ final class PodProblems {
 
   private boolean hasWaitedForNode(PodState pod) {
     QueryResult<Answer.Numeric> now =
-        nodeQueries.ask(gate.controlPlane(), new NodeQuery.Clock(WorkloadReady.MILLIS));
+        nodeQueries.ask(gate.controlPlane(), new NodeQuery.Clock(WorkloadReady.KUBECTL_MILLIS));
     if (!now.isAnswered()) {
       return false;
     }

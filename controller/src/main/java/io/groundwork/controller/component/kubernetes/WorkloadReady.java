@@ -28,7 +28,7 @@ public record WorkloadReady(
    */
   public static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  static final int MILLIS = 15_000;
+  static final int KUBECTL_MILLIS = 15_000;
 
   private static final List<String> COLUMNS =
       List.of(
@@ -70,7 +70,8 @@ public record WorkloadReady(
   public Verdict check(NodeQueries nodeQueries) {
     return Verdict.of(
         nodeQueries.ask(
-            controlPlane, new KubernetesQuery.Objects(kind, namespace, "", COLUMNS, MILLIS)),
+            controlPlane,
+            new KubernetesQuery.Objects(kind, namespace, "", COLUMNS, KUBECTL_MILLIS)),
         list ->
             list.text()
                 .lines()

@@ -15,7 +15,7 @@ import java.util.Map;
 record BrokersRegistered(
     String controlPlane, StatefulService service, int firstNodePort, boolean isKraft)
     implements BrokerGate {
-  private static final int MILLIS = 20_000;
+  private static final int METADATA_MILLIS = 20_000;
 
   @Override
   public String name() {
@@ -33,7 +33,7 @@ record BrokersRegistered(
 
   private Verdict evaluate(NodeQueries nodeQueries, Map<String, String> endpoints) {
     KafkaQuery.Registry query =
-        new KafkaQuery.Registry(String.join(",", endpoints.values()), MILLIS);
+        new KafkaQuery.Registry(String.join(",", endpoints.values()), METADATA_MILLIS);
     return Verdict.of(nodeQueries.ask(controlPlane, query), found -> compare(found, endpoints));
   }
 

@@ -13,7 +13,7 @@ import io.groundwork.controller.component.kubernetes.StatefulService;
  */
 record MessagesFromOutside(String controlPlane, StatefulService service, int firstNodePort)
     implements BrokerGate, TrialGate {
-  private static final int MILLIS = 45_000;
+  private static final int ROUND_TRIP_MILLIS = 45_000;
   private static final int MOST_COPIES = 3;
 
   @Override
@@ -33,6 +33,6 @@ record MessagesFromOutside(String controlPlane, StatefulService service, int fir
                 nodeTrials.attempt(
                     controlPlane,
                     new KafkaQuery.RoundTrip(
-                        BrokerGate.endpoints(pods, firstNodePort), copies, MILLIS))));
+                        BrokerGate.endpoints(pods, firstNodePort), copies, ROUND_TRIP_MILLIS))));
   }
 }

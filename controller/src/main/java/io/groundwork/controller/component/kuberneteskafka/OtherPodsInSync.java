@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int firstNodePort, Host node)
     implements BrokerGate {
-  private static final int MILLIS = 30_000;
+  private static final int QUERY_MILLIS = 30_000;
   private static final List<String> COLUMNS = List.of(".metadata.name", ".spec.nodeName");
 
   @Override
@@ -54,7 +54,7 @@ record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int first
   public Verdict check(NodeQueries nodeQueries) {
     String selector = StatefulService.selector(service.name());
     KubernetesQuery.Objects query =
-        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS);
+        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, QUERY_MILLIS);
     return Verdict.of(nodeQueries.ask(controlPlane(), query), pods -> check(pods, nodeQueries));
   }
 
@@ -85,7 +85,8 @@ record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int first
             .collect(Collectors.joining(","));
     MetadataSource source = MetadataSource.ofBrokers(others);
     KafkaQuery.Partitions query =
-        new KafkaQuery.Partitions(source, new BrokerSet(ids, false), List.of(), false, 0, MILLIS);
+        new KafkaQuery.Partitions(
+            source, new BrokerSet(ids, false), List.of(), false, 0, QUERY_MILLIS);
     return Verdict.of(nodeQueries.ask(controlPlane(), query), OtherPodsInSync::evaluate);
   }
 

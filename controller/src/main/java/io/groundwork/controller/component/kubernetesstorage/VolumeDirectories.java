@@ -16,7 +16,7 @@ import java.util.Map;
  * @param paths the directories by host
  */
 record VolumeDirectories(Map<String, List<String>> paths) implements Gate {
-  private static final int MILLIS = 10_000;
+  private static final int LIST_MILLIS = 10_000;
 
   @Override
   public String name() {
@@ -38,7 +38,7 @@ record VolumeDirectories(Map<String, List<String>> paths) implements Gate {
     int count = 0;
     for (Map.Entry<String, List<String>> host : paths.entrySet()) {
       QueryResult<HostAnswer.Listings> found =
-          nodeQueries.ask(host.getKey(), new NodeQuery.Names(host.getValue(), MILLIS));
+          nodeQueries.ask(host.getKey(), new NodeQuery.Names(host.getValue(), LIST_MILLIS));
       if (!found.isAnswered()) {
         return Verdict.closed(found);
       }

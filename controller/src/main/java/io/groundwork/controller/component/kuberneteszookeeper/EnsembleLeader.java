@@ -16,7 +16,7 @@ import java.util.List;
  * @param controlPlane the host that asks the pods
  */
 record EnsembleLeader(String controlPlane, StatefulService service) implements EnsembleGate {
-  private static final int MILLIS = 5_000;
+  private static final int SRVR_MILLIS = 5_000;
 
   @Override
   public String name() {
@@ -37,7 +37,7 @@ record EnsembleLeader(String controlPlane, StatefulService service) implements E
       SrvrReply reply =
           SrvrReply.of(
               nodeQueries.ask(
-                  controlPlane, new NodeQuery.Srvr(pod.address(), port, false, MILLIS)));
+                  controlPlane, new NodeQuery.Srvr(pod.address(), port, false, SRVR_MILLIS)));
       if (!reply.isServing()) {
         return new Verdict.NotYet(pod.name() + " does not serve: " + reply.why());
       }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 record OtherMembersServe(String controlPlane, StatefulService service, Host node)
     implements EnsembleGate {
-  private static final int MILLIS = 15_000;
+  private static final int QUERY_MILLIS = 15_000;
   private static final List<String> COLUMNS =
       List.of(".metadata.name", ".spec.nodeName", ".status.podIP");
 
@@ -35,7 +35,7 @@ record OtherMembersServe(String controlPlane, StatefulService service, Host node
   public Verdict check(NodeQueries nodeQueries) {
     String selector = StatefulService.selector(service.name());
     KubernetesQuery.Objects query =
-        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, MILLIS);
+        new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, QUERY_MILLIS);
     return Verdict.of(nodeQueries.ask(controlPlane, query), table -> check(table, nodeQueries));
   }
 
@@ -54,7 +54,7 @@ record OtherMembersServe(String controlPlane, StatefulService service, Host node
       }
       SrvrReply reply =
           SrvrReply.of(
-              nodeQueries.ask(controlPlane, new NodeQuery.Srvr(pod[2], port, false, MILLIS)));
+              nodeQueries.ask(controlPlane, new NodeQuery.Srvr(pod[2], port, false, QUERY_MILLIS)));
       if (!reply.isServing()) {
         return new Verdict.NotYet(pod[0] + " does not serve: " + reply.why());
       }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 record WriteAndReadBack(String controlPlane, StatefulService service)
     implements EnsembleGate, TrialGate {
-  private static final int MILLIS = 20_000;
+  private static final int ROUND_TRIP_MILLIS = 20_000;
 
   @Override
   public String name() {
@@ -39,7 +39,8 @@ record WriteAndReadBack(String controlPlane, StatefulService service)
           List<String> members =
               pods.stream().map(pod -> IpAddresses.endpoint(pod.address(), port)).toList();
           return Verdict.ofText(
-              nodeTrials.attempt(controlPlane, new NodeQuery.ZkRoundTrip(members, MILLIS)));
+              nodeTrials.attempt(
+                  controlPlane, new NodeQuery.ZkRoundTrip(members, ROUND_TRIP_MILLIS)));
         });
   }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
  */
 final class ClientMounts {
   private static final String CHECK = "nfs-mounts";
-  private static final int MILLIS = 20_000;
+  private static final int STAT_MILLIS = 20_000;
 
   /** Where the gates of a run make their mounts, which come and go. */
   private static final String OF_GATES = "/run/groundwork-nfs-";
@@ -33,7 +33,7 @@ final class ClientMounts {
     for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
       Map<String, String> sources = sources(planContext, host);
       if (!sources.isEmpty()) {
-        queries.put(host, new NfsMountStates.Query(List.copyOf(sources.keySet()), MILLIS));
+        queries.put(host, new NfsMountStates.Query(List.copyOf(sources.keySet()), STAT_MILLIS));
       }
     }
     // In parallel, because a server that is down makes every one of its clients wait.

@@ -58,7 +58,7 @@ final class NfsGates {
 
   /** Passes when a client can connect to the server's TCP ports. */
   private record NfsPortOpen(Host server, Host client) implements NfsGate {
-    private static final int MILLIS = 5_000;
+    private static final int CONNECT_MILLIS = 5_000;
 
     @Override
     public String name() {
@@ -82,7 +82,8 @@ final class NfsGates {
       for (RequiredPort port : ports) {
         QueryResult<Answer.Text> result =
             nodeQueries.ask(
-                client.name(), new NodeQuery.Connect(server.address(), port.first(), MILLIS));
+                client.name(),
+                new NodeQuery.Connect(server.address(), port.first(), CONNECT_MILLIS));
         if (!result.isAnswered()) {
           Verdict closed = Verdict.closed(result);
           return port.first() == NfsVersions.LOCKD
@@ -122,7 +123,7 @@ final class NfsGates {
      * A server that restarted while clients had files open lets others write only after 90 s (grace
      * period). A third of the time is reserved for unmounting.
      */
-    private static final int MILLIS = 180_000;
+    private static final int ROUND_TRIP_MILLIS = 180_000;
 
     /**
      * The user for the test besides root, if the inventory has no numeric owner: nobody, which has
@@ -173,7 +174,7 @@ final class NfsGates {
           nodeTrials.attempt(
               client.name(),
               new NodeQuery.NfsRoundTrip(
-                  server.address(), path, version, uid, gid, squash.writable(), MILLIS)),
+                  server.address(), path, version, uid, gid, squash.writable(), ROUND_TRIP_MILLIS)),
           this::evaluate);
     }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** Passes when a unit of the user is active. */
 record UnitRunning(String host, String unit) implements Gate {
-  private static final int MILLIS = 10_000;
+  private static final int SYSTEMD_MILLIS = 10_000;
 
   @Override
   public String name() {
@@ -33,7 +33,8 @@ record UnitRunning(String host, String unit) implements Gate {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    return Verdict.of(nodeQueries.ask(host, new NodeQuery.UnitWork(unit, MILLIS)), this::evaluate);
+    return Verdict.of(
+        nodeQueries.ask(host, new NodeQuery.UnitWork(unit, SYSTEMD_MILLIS)), this::evaluate);
   }
 
   private Verdict evaluate(HostAnswer.UnitActivity state) {

@@ -22,7 +22,7 @@ record BookiesWritable(PulsarPods pods, Map<String, String> hosts) implements Pu
   /** 1 for a writable bookie, 0 for a read-only one, -1 for one that is not registered. */
   private static final String STATUS = "bookie_SERVER_STATUS";
 
-  private static final int MILLIS = 15_000;
+  private static final int METRIC_MILLIS = 15_000;
 
   @Override
   public String name() {
@@ -45,7 +45,7 @@ record BookiesWritable(PulsarPods pods, Map<String, String> hosts) implements Pu
       String host = hosts.getOrDefault(bookie.node(), pods.controlPlane());
       QueryResult<Answer.Text> metric =
           nodeQueries.ask(
-              host, new NodeQuery.Metric(bookie.address(), bookie.port(), STATUS, MILLIS));
+              host, new NodeQuery.Metric(bookie.address(), bookie.port(), STATUS, METRIC_MILLIS));
       if (!metric.isAnswered()) {
         return PulsarGate.closed(bookie.name(), metric);
       }

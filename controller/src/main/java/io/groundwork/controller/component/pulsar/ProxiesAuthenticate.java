@@ -17,7 +17,7 @@ import java.util.Map;
  */
 record ProxiesAuthenticate(PulsarPods pods, Map<String, String> hosts) implements PulsarGate {
   private static final String PROXY = "proxy";
-  private static final int MILLIS = 15_000;
+  private static final int HTTP_MILLIS = 15_000;
 
   @Override
   public String name() {
@@ -40,7 +40,7 @@ record ProxiesAuthenticate(PulsarPods pods, Map<String, String> hosts) implement
           nodeQueries.ask(
               hosts.getOrDefault(proxy.node(), pods.controlPlane()),
               new NodeQuery.HttpStatus(
-                  proxy.address(), proxy.port(), "/admin/v2/clusters", MILLIS));
+                  proxy.address(), proxy.port(), "/admin/v2/clusters", HTTP_MILLIS));
       if (!result.isAnswered()) {
         return PulsarGate.closed(proxy.name(), result);
       }

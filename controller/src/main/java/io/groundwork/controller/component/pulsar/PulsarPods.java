@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record PulsarPods(String controlPlane, String namespace) {
   private static final String TOOLSET = "toolset";
-  private static final int MILLIS = 15_000;
+  private static final int KUBECTL_MILLIS = 15_000;
 
   /** Longer than the 30 s after which the clients give up with a reason. */
   private static final int TOOL_SECONDS = 90;
@@ -60,7 +60,8 @@ record PulsarPods(String controlPlane, String namespace) {
     QueryResult<Answer.Text> table =
         nodeQueries.ask(
             controlPlane,
-            new KubernetesQuery.Objects("pods", namespace, selector(service), columns, MILLIS));
+            new KubernetesQuery.Objects(
+                "pods", namespace, selector(service), columns, KUBECTL_MILLIS));
     if (!table.isAnswered()) {
       return Verdict.closed(table);
     }
@@ -119,7 +120,7 @@ record PulsarPods(String controlPlane, String namespace) {
                 name(TOOLSET) + "-0",
                 name(TOOLSET),
                 command,
-                TOOL_SECONDS * 1000 + MILLIS));
+                TOOL_SECONDS * 1000 + KUBECTL_MILLIS));
     return answer.isAnswered()
         ? answer
         : QueryResult.unanswered(error(answer.why()), answer.isFailed());

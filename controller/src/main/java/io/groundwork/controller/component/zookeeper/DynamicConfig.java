@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class DynamicConfig {
   private static final String CONFIG = "/zookeeper/config";
-  private static final int MILLIS = 8000;
+  private static final int ZNODE_MILLIS = 8000;
 
   private DynamicConfig() {}
 
@@ -22,7 +22,7 @@ final class DynamicConfig {
   static QueryResult<String> ask(Ensemble ensemble, NodeQueries nodeQueries) {
     String endpoints =
         String.join(",", ensemble.reachable().stream().map(Member::endpoint).toList());
-    NodeQuery.ZkTree query = new NodeQuery.ZkTree(endpoints, List.of(CONFIG), 0, MILLIS);
+    NodeQuery.ZkTree query = new NodeQuery.ZkTree(endpoints, List.of(CONFIG), 0, ZNODE_MILLIS);
     return nodeQueries
         .ask(ensemble.queryHost(), query)
         .map(znodes -> znodes.byPath().getOrDefault(CONFIG, ""));

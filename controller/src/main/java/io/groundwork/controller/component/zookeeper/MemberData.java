@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record MemberData(List<String> directories, Map<String, List<String>> versions, boolean hasId) {
   private static final String VERSION = "/version-2";
   private static final String ID = "myid";
-  private static final int MILLIS = 10_000;
+  private static final int LIST_MILLIS = 10_000;
 
   /** Files that a member writes before it has stored any transaction. */
   private static final Set<String> BLANK =
@@ -65,7 +65,10 @@ record MemberData(List<String> directories, Map<String, List<String>> versions, 
     List<String> asked = new ArrayList<>(directories);
     asked.addAll(evidence(host));
     HostAnswer.Listings listings =
-        nodeQueries.ask(host.name(), new NodeQuery.Names(asked, MILLIS)).optional().orElse(null);
+        nodeQueries
+            .ask(host.name(), new NodeQuery.Names(asked, LIST_MILLIS))
+            .optional()
+            .orElse(null);
     if (listings == null) {
       return null;
     }

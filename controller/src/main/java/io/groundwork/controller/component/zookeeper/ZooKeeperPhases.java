@@ -205,7 +205,7 @@ final class ZooKeeperPhases {
    * Passes when every member reads what one member writes. Ignores members that cannot be reached.
    */
   private record WriteAndReadBack(Ensemble ensemble) implements TrialGate {
-    private static final int MILLIS = 20_000;
+    private static final int ROUND_TRIP_MILLIS = 20_000;
 
     @Override
     public String name() {
@@ -236,7 +236,8 @@ final class ZooKeeperPhases {
     public Verdict attempt(NodeTrials nodeTrials) {
       List<String> members = ensemble.reachable().stream().map(Member::endpoint).toList();
       QueryResult<Answer.Text> answer =
-          nodeTrials.attempt(ensemble.queryHost(), new NodeQuery.ZkRoundTrip(members, MILLIS));
+          nodeTrials.attempt(
+              ensemble.queryHost(), new NodeQuery.ZkRoundTrip(members, ROUND_TRIP_MILLIS));
       boolean isProtected =
           answer.why().contains("NoAuth") && ensemble.members().get(0).settings().adopted();
       // The leader refuses a write by a transaction, which a majority has to acknowledge.

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDiskUsage {
   private static final int FULL_PERCENT = 95;
   private static final int ALMOST_FULL_PERCENT = 85;
-  private static final int MILLIS = 10_000;
+  private static final int DISK_MILLIS = 10_000;
 
   private DataDiskUsage() {}
 
@@ -78,7 +78,7 @@ public final class DataDiskUsage {
 
   private static List<Usage> measure(NodeQueries nodeQueries, String host, Set<String> paths) {
     QueryResult<Answer.Disks> disks =
-        nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), MILLIS));
+        nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), DISK_MILLIS));
     return disks.isAnswered()
         ? disks.answer().disks().stream().map(disk -> usage(host, disk)).toList()
         : List.of(

@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 public record ClockCorrect(String host, List<String> others) implements Gate {
   private static final long MOST_MILLIS = 30_000;
   private static final int COMPARED = 3;
-  private static final int MILLIS = 30_000;
+  private static final int CLOCK_MILLIS = 30_000;
 
   /**
    * Checks the machines of an unfinished round of reboots that a plan changes. The round may have
@@ -98,7 +98,7 @@ public record ClockCorrect(String host, List<String> others) implements Gate {
   /** Returns how far a host's clock is ahead of this machine's. */
   private static OptionalLong offset(String host, NodeQueries nodeQueries) {
     return nodeQueries
-        .ask(host, new NodeQuery.Clock(MILLIS))
+        .ask(host, new NodeQuery.Clock(CLOCK_MILLIS))
         .mapOrElse(
             time -> OptionalLong.of(time.value() - System.currentTimeMillis()),
             OptionalLong.empty());

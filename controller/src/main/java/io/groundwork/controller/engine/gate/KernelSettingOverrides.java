@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 /** Warns of kernel settings of a run that another file on the host overrides at the next boot. */
 final class KernelSettingOverrides {
   private static final String CHECK = "sysctl-override";
-  private static final int MILLIS = 10_000;
+  private static final int READ_FILE_MILLIS = 10_000;
 
   private KernelSettingOverrides() {}
 
@@ -50,7 +50,7 @@ final class KernelSettingOverrides {
     Findings findings = new Findings();
     HostCheck check = new HostCheck(findings, host, CHECK);
     QueryResult<HostAnswer.SysctlOverrides> overrides =
-        nodeQueries.ask(host, new NodeQuery.SysctlOverrides(settings, MILLIS));
+        nodeQueries.ask(host, new NodeQuery.SysctlOverrides(settings, READ_FILE_MILLIS));
     if (overrides.isAnswered()) {
       overrides
           .answer()

@@ -16,7 +16,7 @@ import java.util.Optional;
  * service then logs errors about ports, locks or permissions, and none of them is the cause.
  */
 record ReturnedProcess(RunContext context) {
-  private static final int MILLIS = 20_000;
+  private static final int SEARCH_MILLIS = 20_000;
 
   /**
    * Returns an error together with the news of such a process, which is reported, too.
@@ -38,7 +38,7 @@ record ReturnedProcess(RunContext context) {
     if (targets.isEmpty()) {
       return Optional.empty();
     }
-    FormerMembers.Query query = new FormerMembers.Query(targets, MILLIS);
+    FormerMembers.Query query = new FormerMembers.Query(targets, SEARCH_MILLIS);
     return context
         .sessionPool()
         .ask(host, query)

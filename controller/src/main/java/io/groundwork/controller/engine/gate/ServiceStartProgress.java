@@ -39,7 +39,7 @@ final class ServiceStartProgress extends GateProgress {
   private static final int MOST_ENDS = 3;
 
   /** The timeout of a query. systemd and the journal may be slow while the disks are busy. */
-  private static final int MILLIS = 30_000;
+  private static final int SYSTEMD_MILLIS = 30_000;
 
   private final Gate.Suspect service;
   private final StartupProgress start;
@@ -88,7 +88,7 @@ final class ServiceStartProgress extends GateProgress {
     if (now - lastLook >= BETWEEN_LOOKS.toNanos()) {
       lastLook = now;
       QueryResult<UnitActivity> unit =
-          nodeQueries.ask(service.host(), new NodeQuery.UnitWork(service.unit(), MILLIS));
+          nodeQueries.ask(service.host(), new NodeQuery.UnitWork(service.unit(), SYSTEMD_MILLIS));
       if (unit.isAnswered()) {
         long before = steps;
         state = evaluate(unit.answer(), nodeQueries, now);

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * done so. A record that is missing is no drift: the cluster is as the inventory says.
  */
 public final class AccountStages implements LiveStages {
-  private static final int MILLIS = 60_000;
+  private static final int ACL_MILLIS = 60_000;
 
   private final RunControl run;
   private final Set<Timing> done = EnumSet.noneOf(Timing.class);
@@ -174,7 +174,7 @@ public final class AccountStages implements LiveStages {
             reading.brokers(),
             "new users inherit no ACL",
             new KafkaQuery.ClearForNewUsers(
-                reading.brokers().servers(), reading.accounts().wanted(), MILLIS));
+                reading.brokers().servers(), reading.accounts().wanted(), ACL_MILLIS));
   }
 
   private List<Stage> recording(Reading reading) {
@@ -186,7 +186,7 @@ public final class AccountStages implements LiveStages {
             reading.brokers(),
             "ACLs recorded",
             new KafkaQuery.ChangeAccounts(
-                reading.brokers().servers(), Map.of(), reading.accounts().wanted(), MILLIS));
+                reading.brokers().servers(), Map.of(), reading.accounts().wanted(), ACL_MILLIS));
   }
 
   private List<Stage> stage(
@@ -195,7 +195,7 @@ public final class AccountStages implements LiveStages {
         () -> {
           done.add(timing);
           run.markChanged(brokers.queryHost());
-          run.run(KafkaStep.of(brokers, result, Duration.ofMillis(MILLIS), change));
+          run.run(KafkaStep.of(brokers, result, Duration.ofMillis(ACL_MILLIS), change));
         };
     return List.of(Stage.live(timing, text, Set.of(), step));
   }

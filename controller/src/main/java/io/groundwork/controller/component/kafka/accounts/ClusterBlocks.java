@@ -29,7 +29,7 @@ import java.util.Map;
  * them.
  */
 public record ClusterBlocks(Inventory inventory, Brokers brokers) {
-  private static final int MILLIS = 10_000;
+  private static final int ACL_MILLIS = 10_000;
 
   /** Returns the names in {@code security.unblock}. */
   public static List<String> lifted(Inventory inventory) {
@@ -51,7 +51,7 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
    * Returns the blocks that an install keeps. If the rights cannot be read, their own gate says so.
    */
   public List<WriteBlock> kept(NodeQueries nodeQueries) {
-    MirrorQuery.ReadBlocks query = new MirrorQuery.ReadBlocks(brokers.servers(), MILLIS);
+    MirrorQuery.ReadBlocks query = new MirrorQuery.ReadBlocks(brokers.servers(), ACL_MILLIS);
     return SecuritySettings.wanted(inventory).isPreferred() && ClusterTopics.canBeRead(brokers)
         ? nodeQueries
             .ask(brokers.queryHost(), query)
@@ -85,7 +85,9 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
   public MirrorAnswer.BlockScope scope(MirrorSelection selection, NodeQueries nodeQueries)
       throws IOException {
     return nodeQueries
-        .ask(brokers.queryHost(), new MirrorQuery.PlanBlock(brokers.servers(), selection, MILLIS))
+        .ask(
+            brokers.queryHost(),
+            new MirrorQuery.PlanBlock(brokers.servers(), selection, ACL_MILLIS))
         .orThrow();
   }
 
@@ -93,14 +95,14 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
   public Phase set(String name, MirrorSelection selection) {
     return phase(
         "writes to the source denied",
-        new MirrorQuery.SetBlock(brokers.servers(), name, selection, MILLIS));
+        new MirrorQuery.SetBlock(brokers.servers(), name, selection, ACL_MILLIS));
   }
 
   /** Returns the phase that takes that back. */
   public Phase lift(String name) {
     return phase(
         "writes to the source allowed again",
-        new MirrorQuery.LiftBlock(brokers.servers(), name, MILLIS));
+        new MirrorQuery.LiftBlock(brokers.servers(), name, ACL_MILLIS));
   }
 
   private Phase phase(String text, NodeQuery<Answer.Text> query) {

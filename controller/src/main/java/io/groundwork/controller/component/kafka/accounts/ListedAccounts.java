@@ -18,7 +18,7 @@ import java.util.Set;
  */
 record ListedAccounts(Brokers brokers, Set<String> listed, boolean removesOthers)
     implements KafkaGate {
-  private static final int MILLIS = 8000;
+  private static final int ACL_MILLIS = 8000;
   private static final int SHOWN = 10;
 
   @Override
@@ -28,7 +28,8 @@ record ListedAccounts(Brokers brokers, Set<String> listed, boolean removesOthers
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    KafkaQuery.Accounts query = new KafkaQuery.Accounts(brokers.servers(), "", Map.of(), MILLIS);
+    KafkaQuery.Accounts query =
+        new KafkaQuery.Accounts(brokers.servers(), "", Map.of(), ACL_MILLIS);
     return Verdict.of(nodeQueries.ask(brokers.queryHost(), query), this::evaluate);
   }
 

@@ -72,7 +72,7 @@ public record BrokerReports(
   }
 
   private static Map<Integer, String> registry(FormerCluster cluster, Questions questions) {
-    KafkaQuery.Registry query = new KafkaQuery.Registry(cluster.server(), Questions.MILLIS);
+    KafkaQuery.Registry query = new KafkaQuery.Registry(cluster.server(), Questions.QUERY_MILLIS);
     Map<Integer, String> registered = new TreeMap<>();
     questions
         .require(from(cluster), query, "the list of brokers")
@@ -88,7 +88,10 @@ public record BrokerReports(
     FoundMember first = cluster.brokers().get(0);
     NodeQuery.ZkTree query =
         new NodeQuery.ZkTree(
-            cluster.ensemble(), List.of(first.chroot() + "/brokers/ids"), 1, Questions.MILLIS);
+            cluster.ensemble(),
+            List.of(first.chroot() + "/brokers/ids"),
+            1,
+            Questions.QUERY_MILLIS);
     Map<String, String> tree = new TreeMap<>();
     questions
         .require(from(cluster), query, "the list of brokers")
@@ -126,7 +129,7 @@ public record BrokerReports(
       FormerCluster cluster, Questions questions) {
     List<Integer> ids = cluster.brokers().stream().map(FoundMember::id).toList();
     KafkaQuery.Settings query =
-        new KafkaQuery.Settings(cluster.server(), false, ids, Questions.MILLIS);
+        new KafkaQuery.Settings(cluster.server(), false, ids, Questions.QUERY_MILLIS);
     Answer.Settings answer = questions.require(from(cluster), query, "the brokers' settings");
     for (FoundMember broker : cluster.brokers()) {
       Answer.Failure failure = answer.failures().get(broker.id());
@@ -160,7 +163,7 @@ public record BrokerReports(
   private static TopicAnswer.Topics describe(
       FormerCluster cluster, Questions questions, List<String> names) {
     TopicQuery.Describe query =
-        new TopicQuery.Describe(cluster.server(), names, true, Questions.MILLIS);
+        new TopicQuery.Describe(cluster.server(), names, true, Questions.QUERY_MILLIS);
     return questions.require(from(cluster), query, "the topics");
   }
 }

@@ -39,7 +39,7 @@ final class DataPlaces {
   static DataPlaces read(FoundMember member, Questions questions) {
     List<String> asked = new ArrayList<>(OUR_NAMES);
     asked.addAll(candidates(member));
-    FormerQuery.Paths query = new FormerQuery.Paths(asked, Questions.MILLIS);
+    FormerQuery.Paths query = new FormerQuery.Paths(asked, Questions.QUERY_MILLIS);
     return new DataPlaces(member, questions.require(member.host(), query, "the data directories"));
   }
 

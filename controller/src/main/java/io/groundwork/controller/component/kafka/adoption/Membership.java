@@ -79,7 +79,7 @@ public record Membership(FormerCluster cluster, Questions questions, AdoptionFin
           SrvrReply.of(
               questions.ask(
                   member.host(),
-                  new NodeQuery.Srvr(at.host(), at.port(), false, Questions.MILLIS)));
+                  new NodeQuery.Srvr(at.host(), at.port(), false, Questions.QUERY_MILLIS)));
       if (!reply.isServing()) {
         refuseDown(member.host(), "ZooKeeper " + member + " does not serve: " + reply.why());
       }

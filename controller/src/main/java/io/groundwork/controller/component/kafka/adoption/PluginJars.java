@@ -76,7 +76,7 @@ public final class PluginJars {
       return;
     }
     NodeQuery.Classes query =
-        new NodeQuery.Classes(broker.process().software().jars(), classes, Questions.MILLIS);
+        new NodeQuery.Classes(broker.process().software().jars(), classes, Questions.QUERY_MILLIS);
     questions
         .require(broker.host(), query, "the plug-ins")
         .jarsByClass()
@@ -133,7 +133,7 @@ public final class PluginJars {
   private byte[] fetch(FoundMember broker, String jar) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     while (true) {
-      FormerQuery.Jar query = new FormerQuery.Jar(jar, content.size(), Questions.MILLIS);
+      FormerQuery.Jar query = new FormerQuery.Jar(jar, content.size(), Questions.QUERY_MILLIS);
       String part = questions.require(broker.host(), query, jar).text();
       if (part.isEmpty()) {
         return content.toByteArray();

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Asks the machines what the inventory cannot be written without. */
 public record Questions(NodeQueries queries, AdoptionFindings findings) {
-  static final int MILLIS = 30_000;
+  static final int QUERY_MILLIS = 30_000;
 
   <A extends Answer> QueryResult<A> ask(FormerHost host, NodeQuery.ReadOnly<A> query) {
     return queries.ask(host.typed().name(), query);
@@ -26,7 +26,7 @@ public record Questions(NodeQueries queries, AdoptionFindings findings) {
       return Map.of();
     }
     String directory = member.kraft().metadataDirectory().path();
-    return ask(member.host(), new KafkaQuery.StoredVoters(directory, MILLIS))
+    return ask(member.host(), new KafkaQuery.StoredVoters(directory, QUERY_MILLIS))
         .mapOrElse(ClusterAnswer.Voters::addresses, Map.of());
   }
 

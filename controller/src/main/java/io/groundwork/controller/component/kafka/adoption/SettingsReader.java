@@ -40,7 +40,7 @@ public final class SettingsReader {
     String mounts = "/proc/" + member.process().pid() + "/mountinfo";
     NodeQuery.ExitCode search =
         new NodeQuery.ExitCode(
-            List.of("grep", "-q", "/systemd-private-[^ ]* /tmp ", mounts), Questions.MILLIS);
+            List.of("grep", "-q", "/systemd-private-[^ ]* /tmp ", mounts), Questions.QUERY_MILLIS);
     return questions.ask(member.host(), search).matches(exit -> exit.value() == 0);
   }
 

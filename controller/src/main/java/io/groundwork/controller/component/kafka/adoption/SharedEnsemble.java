@@ -56,7 +56,7 @@ public record SharedEnsemble(
             ? new QueryResult.NotYet<>("meta.properties of " + broker + " has no cluster.id")
             : questions.ask(
                 broker.host(),
-                new MigrationQuery.OtherZnodes(cluster.ensemble(), id, Questions.MILLIS));
+                new MigrationQuery.OtherZnodes(cluster.ensemble(), id, Questions.QUERY_MILLIS));
     if (others.isAnswered()) {
       return others.answer().text().isEmpty()
           ? List.of()
@@ -75,7 +75,7 @@ public record SharedEnsemble(
     Set<String> clients = new TreeSet<>();
     for (FoundMember member : cluster.zookeepers()) {
       FormerQuery.Clients query =
-          new FormerQuery.Clients(cluster.clientAddress(member).port(), Questions.MILLIS);
+          new FormerQuery.Clients(cluster.clientAddress(member).port(), Questions.QUERY_MILLIS);
       questions
           .require(member.host(), query, "ZooKeeper's clients")
           .text()

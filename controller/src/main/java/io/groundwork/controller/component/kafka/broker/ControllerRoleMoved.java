@@ -26,7 +26,7 @@ final class ControllerRoleMoved {
     }
     MigrationQuery<Answer.Text> query =
         new MigrationQuery.MoveController(
-            zookeeper.servers(), zookeeper.chroot(), broker.id(), MetadataStore.MILLIS);
+            zookeeper.servers(), zookeeper.chroot(), broker.id(), MetadataStore.METADATA_MILLIS);
     return List.of(
         KafkaStep.of(
             brokers,

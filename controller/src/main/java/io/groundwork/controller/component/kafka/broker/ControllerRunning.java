@@ -17,7 +17,7 @@ import java.util.List;
  */
 record ControllerRunning(Brokers brokers, Broker broker, Controllers controllers)
     implements KafkaGate {
-  private static final int MILLIS = 3000;
+  private static final int CONNECT_MILLIS = 3000;
 
   @Override
   public String name() {
@@ -43,7 +43,8 @@ record ControllerRunning(Brokers brokers, Broker broker, Controllers controllers
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     for (Controller controller : controllers.reachable()) {
-      if (ServiceAddress.connect(controller.addresses(), controller.name(), MILLIS, nodeQueries)
+      if (ServiceAddress.connect(
+              controller.addresses(), controller.name(), CONNECT_MILLIS, nodeQueries)
           .isAnswered()) {
         return new Verdict.Pass("controller " + controller.id() + " on " + controller.name());
       }

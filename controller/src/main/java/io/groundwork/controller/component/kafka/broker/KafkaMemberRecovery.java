@@ -50,7 +50,7 @@ import java.util.TreeSet;
  * @param others the other brokers, and the ensemble without this host
  */
 public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRecovery {
-  private static final int MILLIS = 30_000;
+  private static final int LAYOUT_MILLIS = 30_000;
   private static final int SHOWN = 20;
 
   /**
@@ -129,7 +129,7 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
   public OptionalLong bytesToCopy(NodeQueries nodeQueries) {
     KafkaQuery.Layout query =
         new KafkaQuery.Layout(
-            others.endpoints(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, MILLIS);
+            others.endpoints(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, LAYOUT_MILLIS);
     return nodeQueries
         .ask(others.queryHost(), query)
         .map(Answer.Layout::partitions)

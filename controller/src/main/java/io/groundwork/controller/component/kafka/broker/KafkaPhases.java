@@ -218,7 +218,7 @@ public final class KafkaPhases {
    * replicated topic. Ignores brokers whose hosts cannot be reached.
    */
   private record ProduceAndConsume(Brokers brokers) implements KafkaGate, TrialGate {
-    private static final int MILLIS = 45_000;
+    private static final int ROUND_TRIP_MILLIS = 45_000;
 
     @Override
     public String name() {
@@ -233,7 +233,9 @@ public final class KafkaPhases {
           nodeTrials.attempt(
               brokers.queryHost(),
               new KafkaQuery.RoundTrip(
-                  endpoints, Math.min(brokers.replication(), endpoints.size()), MILLIS)));
+                  endpoints,
+                  Math.min(brokers.replication(), endpoints.size()),
+                  ROUND_TRIP_MILLIS)));
     }
   }
 
@@ -242,7 +244,7 @@ public final class KafkaPhases {
    * other brokers.
    */
   private record PortAnswersFromPeers(Brokers brokers, Broker broker) implements KafkaGate {
-    private static final int MILLIS = 3000;
+    private static final int CONNECT_MILLIS = 3000;
 
     @Override
     public String name() {
@@ -275,7 +277,7 @@ public final class KafkaPhases {
       String address = "";
       for (String peer : peers) {
         QueryResult<ServiceAddress> accepted =
-            ServiceAddress.connect(broker.addresses(), peer, MILLIS, nodeQueries);
+            ServiceAddress.connect(broker.addresses(), peer, CONNECT_MILLIS, nodeQueries);
         if (!accepted.isAnswered()) {
           return new Verdict.NotYet(broker.endpoint() + " from " + peer + ": " + accepted.why());
         }

@@ -207,7 +207,7 @@ public final class StoredSettings {
             .map(Broker::id)
             .toList();
     KafkaQuery.Settings query =
-        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS);
+        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.METADATA_MILLIS);
     Answer.Settings settings = nodeQueries.ask(brokers.queryHost(), query).orThrow();
     Set<Answer.Setting> defaults = new HashSet<>();
     settings

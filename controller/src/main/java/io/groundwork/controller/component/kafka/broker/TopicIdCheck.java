@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.broker;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.JsonField;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -14,8 +15,6 @@ import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Compares the topic ids on the disks of an adopted cluster with those in ZooKeeper, before it is
@@ -25,8 +24,7 @@ import java.util.regex.Pattern;
  */
 public final class TopicIdCheck {
   private static final String TOPICS = "/brokers/topics";
-  private static final Pattern ID = Pattern.compile("\"topic_id\"\\s*:\\s*\"([^\"]+)\"");
-  private static final int MILLIS = 30_000;
+  private static final int READ_FILE_MILLIS = 30_000;
   private static final int NAMED = 5;
 
   private TopicIdCheck() {}
@@ -41,7 +39,8 @@ public final class TopicIdCheck {
       Map<String, String> znodes =
           zookeeper.read(brokers.queryHost(), List.of(TOPICS), 1, nodeQueries);
       for (Broker broker : concerned) {
-        NodeQuery.TopicIds query = new NodeQuery.TopicIds(broker.settings().logDirs(), MILLIS);
+        NodeQuery.TopicIds query =
+            new NodeQuery.TopicIds(broker.settings().logDirs(), READ_FILE_MILLIS);
         compare(
             UnreadableException.expect(nodeQueries.ask(broker.name(), query)).byTopic(),
             znodes,
@@ -83,10 +82,6 @@ public final class TopicIdCheck {
   /** What is left of a deleted topic contradicts nothing. */
   private static boolean agrees(String topic, String ids, Map<String, String> znodes) {
     String znode = znodes.get(TOPICS + "/" + topic);
-    if (znode == null) {
-      return true;
-    }
-    Matcher id = ID.matcher(znode);
-    return id.find() && id.group(1).equals(ids);
+    return znode == null || JsonField.first("topic_id", znode).filter(ids::equals).isPresent();
   }
 }

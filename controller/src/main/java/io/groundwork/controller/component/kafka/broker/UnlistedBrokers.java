@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * Nothing would look after their data, and the others would be configured as if they were gone.
  */
 public final class UnlistedBrokers {
-  private static final int MILLIS = 8000;
+  private static final int METADATA_MILLIS = 8000;
 
   private UnlistedBrokers() {}
 
@@ -70,7 +70,8 @@ public final class UnlistedBrokers {
   private static QueryResult<Answer.AssignedPartitions> ask(
       Brokers brokers, NodeQueries nodeQueries) {
     return nodeQueries.ask(
-        brokers.queryHost(), new KafkaQuery.Assignments(brokers.source(), others(brokers), MILLIS));
+        brokers.queryHost(),
+        new KafkaQuery.Assignments(brokers.source(), others(brokers), METADATA_MILLIS));
   }
 
   private static void check(Brokers brokers, Answer.AssignedPartitions state, Findings findings) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * match the messages of LogManager and LogLoader from Kafka 3.5 to 4.4.
  */
 public record BrokerStartupProgress(Broker broker) implements StartupProgress {
-  private static final int MILLIS = 2000;
+  private static final int CONNECT_MILLIS = 2000;
 
   /** Matches the message for a loaded log: {@code (37/120 completed in /data)}. */
   private static final Pattern LOADED =
@@ -68,7 +68,7 @@ public record BrokerStartupProgress(Broker broker) implements StartupProgress {
   @Override
   public boolean isComplete(NodeQueries nodeQueries) {
     NodeQuery.Connect query =
-        new NodeQuery.Connect(broker.addresses().get(0).host(), broker.port(), MILLIS);
+        new NodeQuery.Connect(broker.addresses().get(0).host(), broker.port(), CONNECT_MILLIS);
     return nodeQueries.ask(broker.name(), query).isAnswered();
   }
 }

@@ -40,7 +40,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
       "To move data by hand: groundwork stop, move the directories, then groundwork install.";
 
   private static final Pattern PARTITION = Pattern.compile("[A-Za-z0-9._-]+-[0-9]+");
-  private static final int MILLIS = 15_000;
+  private static final int LIST_MILLIS = 15_000;
   private static final int SHOWN = 3;
 
   public static LogDirectoryChange of(Host host, Facts facts) {
@@ -177,7 +177,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
       return Optional.empty();
     }
     QueryResult<HostAnswer.Listings> result =
-        nodeQueries.ask(host.name(), new NodeQuery.Names(wanted, MILLIS));
+        nodeQueries.ask(host.name(), new NodeQuery.Names(wanted, LIST_MILLIS));
     if (!result.isAnswered()) {
       return process.isListening()
           ? Optional.of(

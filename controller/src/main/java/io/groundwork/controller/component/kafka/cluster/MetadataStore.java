@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The place at which the state of a cluster's brokers and partitions is read. */
 public sealed interface MetadataStore {
-  int MILLIS = 8000;
+  int METADATA_MILLIS = 8000;
 
   /** Returns the same place for the queries that count or list partitions. */
   MetadataSource source(Brokers brokers);
@@ -110,7 +110,7 @@ public sealed interface MetadataStore {
         String host, List<String> paths, int depth, NodeQueries nodeQueries)
         throws UnreadableException {
       List<String> roots = paths.stream().map(path -> chroot + path).toList();
-      NodeQuery.ZkTree query = new NodeQuery.ZkTree(servers, roots, depth, MILLIS);
+      NodeQuery.ZkTree query = new NodeQuery.ZkTree(servers, roots, depth, METADATA_MILLIS);
       Map<String, String> znodes = new TreeMap<>();
       UnreadableException.expect(nodeQueries.ask(host, query))
           .byPath()
@@ -164,7 +164,7 @@ public sealed interface MetadataStore {
       if (asked == null || reported >= 0) {
         return reported;
       }
-      return asked.quorum(MILLIS, nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
+      return asked.quorum(METADATA_MILLIS, nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
     }
 
     @Override
@@ -175,7 +175,7 @@ public sealed interface MetadataStore {
     @Override
     public BrokerRegistry registry(Brokers brokers, NodeQueries nodeQueries)
         throws UnreadableException {
-      KafkaQuery.Registry query = new KafkaQuery.Registry(brokers.servers(), MILLIS);
+      KafkaQuery.Registry query = new KafkaQuery.Registry(brokers.servers(), METADATA_MILLIS);
       BrokerRegistry registry =
           BrokerRegistry.ofBrokers(
               UnreadableException.expect(nodeQueries.ask(brokers.queryHost(), query)),

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public record PartitionDirectories(List<String> unmarked, Set<String> names) {
   private static final String META = "meta.properties";
-  private static final int MILLIS = 15_000;
+  private static final int LIST_MILLIS = 15_000;
 
   /** Returns the log directories that had no meta.properties when facts were gathered. */
   public static List<String> unmarked(Host host, Facts facts) {
@@ -44,7 +44,7 @@ public record PartitionDirectories(List<String> unmarked, Set<String> names) {
       Host host, List<String> directories, NodeQueries nodeQueries) throws UnreadableException {
     HostAnswer.Listings listings =
         nodeQueries
-            .ask(host.name(), new NodeQuery.Names(directories, MILLIS))
+            .ask(host.name(), new NodeQuery.Names(directories, LIST_MILLIS))
             .orThrow(PartitionDirectories::unknown);
     List<String> bare = new ArrayList<>();
     Set<String> names = new HashSet<>();

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.JsonField;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
@@ -9,15 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Determines the lines with which a broker or controller finds the controllers. */
 public final class QuorumLines {
   /** Kafka writes this file in its format 1 exactly if kraft.version is 1. */
   private static final String STATE = "/" + RunningProcess.METADATA_LOG + "/quorum-state";
-
-  private static final Pattern DYNAMIC = Pattern.compile("\"data_version\"\\s*:\\s*[1-9]");
 
   private QuorumLines() {}
 
@@ -35,7 +33,8 @@ public final class QuorumLines {
   static boolean isDynamic(Host host, Facts facts) {
     return evidence(host).stream()
         .flatMap(path -> Stream.ofNullable(facts.files().get(path)))
-        .anyMatch(file -> DYNAMIC.matcher(file.content()).find());
+        .flatMap(file -> JsonField.first("data_version", file.content()).stream())
+        .anyMatch(version -> version.matches("[1-9][0-9]*"));
   }
 
   /**

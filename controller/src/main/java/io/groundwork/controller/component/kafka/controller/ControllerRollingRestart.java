@@ -39,7 +39,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   /** Returns the id of the active controller; -1 if there is none or it is unknown. */
   int activeController(NodeQueries nodeQueries) {
     return controllers
-        .quorum(ControllerGate.MILLIS, nodeQueries)
+        .quorum(ControllerGate.QUORUM_MILLIS, nodeQueries)
         .mapOrElse(Answer.Quorum::leader, -1);
   }
 
@@ -175,7 +175,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
       return false;
     }
     Answer.Quorum quorum =
-        controllers.quorum(ControllerGate.MILLIS, nodeQueries).optional().orElse(null);
+        controllers.quorum(ControllerGate.QUORUM_MILLIS, nodeQueries).optional().orElse(null);
     if (quorum == null) {
       return false;
     }

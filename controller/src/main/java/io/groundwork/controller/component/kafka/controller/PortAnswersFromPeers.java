@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Passes when a controller's port accepts connections from all other controllers and brokers. */
 record PortAnswersFromPeers(PlanContext planContext, Controller controller) implements Gate {
-  private static final int MILLIS = 3000;
+  private static final int CONNECT_MILLIS = 3000;
 
   @Override
   public String name() {
@@ -49,7 +49,7 @@ record PortAnswersFromPeers(PlanContext planContext, Controller controller) impl
     String address = "";
     for (String peer : peers) {
       QueryResult<ServiceAddress> accepted =
-          ServiceAddress.connect(controller.addresses(), peer, MILLIS, nodeQueries);
+          ServiceAddress.connect(controller.addresses(), peer, CONNECT_MILLIS, nodeQueries);
       if (!accepted.isAnswered()) {
         return new Verdict.NotYet(controller.endpoint() + " from " + peer + ": " + accepted.why());
       }

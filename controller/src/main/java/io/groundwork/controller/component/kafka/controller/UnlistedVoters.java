@@ -17,12 +17,12 @@ import java.util.Optional;
 
 /** Finds the voters that the inventory has lost: their host, their role, or their id. */
 record UnlistedVoters(Controllers controllers) implements DeferredCheck {
-  private static final int MILLIS = 4000;
+  private static final int QUORUM_MILLIS = 4000;
 
   void review(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
     if (canDiffer(planContext) && isRunning()) {
       controllers
-          .quorum(MILLIS, nodeQueries)
+          .quorum(QUORUM_MILLIS, nodeQueries)
           .map(this::compare)
           .orElse(List.of())
           .forEach(findings::add);
@@ -60,7 +60,7 @@ record UnlistedVoters(Controllers controllers) implements DeferredCheck {
 
   @Override
   public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
-    return compare(controllers.quorum(MILLIS, nodeQueries).orThrow());
+    return compare(controllers.quorum(QUORUM_MILLIS, nodeQueries).orThrow());
   }
 
   private List<Finding> compare(Answer.Quorum quorum) {

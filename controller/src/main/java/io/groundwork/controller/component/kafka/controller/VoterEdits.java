@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * controller asks only at the addresses that it was started with, so one of these must stay, too.
  */
 public record VoterEdits(PlanContext planContext, Controllers controllers, Findings findings) {
-  private static final int MILLIS = 30_000;
+  private static final int READ_FILE_MILLIS = 30_000;
 
   public void check(NodeQueries nodeQueries) {
     for (Controller controller : controllers.reachable()) {
@@ -186,7 +186,7 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     return directory == null
         ? Map.of()
         : nodeQueries
-            .ask(controllers.queryHost(), new KafkaQuery.StoredVoters(directory, MILLIS))
+            .ask(controllers.queryHost(), new KafkaQuery.StoredVoters(directory, READ_FILE_MILLIS))
             .mapOrElse(ClusterAnswer.Voters::addresses, Map.of());
   }
 

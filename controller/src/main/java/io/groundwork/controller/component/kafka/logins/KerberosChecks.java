@@ -22,7 +22,7 @@ public record KerberosChecks(BrokerLogins logins) {
   /** The name of the checks, under which the inventory also accepts what they find. */
   public static final String CHECK = "kerberos";
 
-  static final int MILLIS = 20_000;
+  static final int KDC_MILLIS = 20_000;
 
   private static final int CLOCK_MILLIS = 6000;
 
@@ -96,7 +96,7 @@ public record KerberosChecks(BrokerLogins logins) {
 
   Verdict key(LoginQuery.ServiceKey key, NodeQueries nodeQueries) {
     return Verdict.ofText(
-        nodeQueries.ask(logins.broker().name(), new LoginQuery.KeyAccepted(key, MILLIS)));
+        nodeQueries.ask(logins.broker().name(), new LoginQuery.KeyAccepted(key, KDC_MILLIS)));
   }
 
   /**

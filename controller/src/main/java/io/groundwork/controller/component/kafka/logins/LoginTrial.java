@@ -25,7 +25,7 @@ import java.util.List;
  */
 record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsServer)
     implements TrialGate {
-  private static final int MILLIS = 20_000;
+  private static final int LOGIN_MILLIS = 20_000;
 
   /** How a broker without keys refuses every token. */
   private static final String NO_KEYS = "has no keys";
@@ -71,7 +71,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
         nodeTrials.attempt(
             host(),
             new LoginQuery.ForgedTokens(
-                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), MILLIS)),
+                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), LOGIN_MILLIS)),
         refusal -> realToken(refusal, nodeTrials));
   }
 
@@ -102,7 +102,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
       return untried(refused + "no real one was tried: " + e.getMessage());
     }
     return Verdict.of(
-        nodeTrials.attempt(host(), new LoginQuery.RealToken(address(), request, MILLIS)),
+        nodeTrials.attempt(host(), new LoginQuery.RealToken(address(), request, LOGIN_MILLIS)),
         proof -> new Verdict.Pass(refused + proof.text()));
   }
 
@@ -129,7 +129,7 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     }
     return Verdict.ofText(
         nodeTrials.attempt(
-            host(), new LoginQuery.RealTicket(address(), key, KerberosChecks.MILLIS)));
+            host(), new LoginQuery.RealTicket(address(), key, KerberosChecks.KDC_MILLIS)));
   }
 
   private Verdict untried(String why) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the directory of the inventory
  */
 public record OAuthProvider(OAuthSettings settings, Path base) {
-  private static final int MILLIS = 8000;
+  private static final int HTTP_MILLIS = 8000;
   private static final JsonFactory JSON = new JsonFactory();
 
   /** Reads the provider's documents, from a node or from this machine. */
@@ -106,7 +106,7 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
   /** Returns the texts of a JSON document by name. Those at its top hide those further in. */
   private static Map<String, String> members(String url, ProviderTrust trust, DocumentReader reader)
       throws IOException {
-    LoginQuery.Document query = new LoginQuery.Document(url, trust, MILLIS);
+    LoginQuery.Document query = new LoginQuery.Document(url, trust, HTTP_MILLIS);
     Answer.Text document = QueryResult.of(query, reader.read(query)).orThrow();
     Map<String, String> members = new HashMap<>();
     try (JsonParser json = JSON.createParser(document.text())) {

@@ -23,21 +23,21 @@ import java.util.function.Predicate;
  * @param brokers of which one is asked
  */
 record ContentPages(Brokers brokers, NodeQueries nodeQueries) {
-  private static final int MILLIS = 60_000;
+  private static final int PAGE_MILLIS = 60_000;
   private static final int GROUPS = 1000;
 
   /** Returns the brokers' settings, the quotas, users and rights, by their descriptions. */
   Map<String, String> cluster() throws UnreadableException {
-    return ask(new Contents(brokers.servers(), MILLIS)).byDescription();
+    return ask(new Contents(brokers.servers(), PAGE_MILLIS)).byDescription();
   }
 
   MigrationAnswer.Names names() throws UnreadableException {
-    return ask(new MigrationQuery.ListNames(brokers.servers(), MILLIS));
+    return ask(new MigrationQuery.ListNames(brokers.servers(), PAGE_MILLIS));
   }
 
   /** Returns those of a page of topics that exist, and their settings, by their descriptions. */
   Map<String, String> topics(List<String> page) throws UnreadableException {
-    return ask(new MigrationQuery.Topics(brokers.servers(), page, MILLIS)).byDescription();
+    return ask(new MigrationQuery.Topics(brokers.servers(), page, PAGE_MILLIS)).byDescription();
   }
 
   /**
@@ -51,7 +51,7 @@ record ContentPages(Brokers brokers, NodeQueries nodeQueries) {
     for (int from = 0; from < groups.size(); ) {
       List<String> asked = groups.subList(from, Math.min(groups.size(), from + GROUPS));
       List<GroupOffsets> page =
-          ask(new MigrationQuery.Offsets(brokers.servers(), asked, names.partitions(), MILLIS))
+          ask(new MigrationQuery.Offsets(brokers.servers(), asked, names.partitions(), PAGE_MILLIS))
               .groups();
       if (page.isEmpty()) {
         throw new UnreadableException(

@@ -15,7 +15,7 @@ import java.time.Duration;
  */
 record EpochsCarriedOver(Brokers brokers, InZooKeeper ensemble, Controller controller)
     implements KafkaStep {
-  private static final int MILLIS = 90_000;
+  private static final int ZNODE_MILLIS = 90_000;
 
   @Override
   public String name() {
@@ -33,6 +33,9 @@ record EpochsCarriedOver(Brokers brokers, InZooKeeper ensemble, Controller contr
         nodeChanges.change(
             controller.name(),
             new MigrationQuery.RaiseEpochs(
-                controller.settings().dataDir(), ensemble.servers(), ensemble.chroot(), MILLIS)));
+                controller.settings().dataDir(),
+                ensemble.servers(),
+                ensemble.chroot(),
+                ZNODE_MILLIS)));
   }
 }

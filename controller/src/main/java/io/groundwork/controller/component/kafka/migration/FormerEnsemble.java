@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * stopped together, unless something else uses one of them. Their files and data stay.
  */
 public record FormerEnsemble(PlanContext planContext, List<Host> members) {
-  private static final int MILLIS = 5000;
+  private static final int SRVR_MILLIS = 5000;
   private static final String CONFIG = "/etc/zookeeper/zoo.cfg";
   private static final String PLAIN = "clientPort";
   private static final String ENCRYPTED = "secureClientPort";
@@ -135,7 +135,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
         nodeQueries.ask(
             brokers.queryHost(),
             new MigrationQuery.OtherZnodes(
-                String.join(",", serving), cluster, MetadataStore.MILLIS));
+                String.join(",", serving), cluster, MetadataStore.METADATA_MILLIS));
     if (others.isAnswered()) {
       return others.answer().text().isEmpty()
           ? null
@@ -152,7 +152,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
       String port = started.get(property);
       if (port != null && port.matches("[0-9]{1,5}")) {
         return new NodeQuery.Srvr(
-            host.address(), Integer.parseInt(port), property.equals(ENCRYPTED), MILLIS);
+            host.address(), Integer.parseInt(port), property.equals(ENCRYPTED), SRVR_MILLIS);
       }
     }
     return null;

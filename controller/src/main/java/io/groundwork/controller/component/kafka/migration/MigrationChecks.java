@@ -234,7 +234,7 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
       return;
     }
     KafkaQuery.Settings query =
-        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.MILLIS);
+        new KafkaQuery.Settings(brokers.servers(), false, ids, MetadataStore.METADATA_MILLIS);
     nodeQueries
         .ask(brokers.queryHost(), query)
         .map(Answer.Settings::byNode)

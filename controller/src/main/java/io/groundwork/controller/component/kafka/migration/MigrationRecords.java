@@ -68,7 +68,8 @@ record MigrationRecords(InZooKeeper ensemble, String queryHost, List<Controller>
 
   ZooKeeperProgress zookeeper(NodeQueries nodeQueries) throws UnreadableException {
     MigrationQuery.Znodes query =
-        new MigrationQuery.Znodes(ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS);
+        new MigrationQuery.Znodes(
+            ensemble.servers(), ensemble.chroot(), MetadataStore.METADATA_MILLIS);
     return UnreadableException.expect(nodeQueries.ask(queryHost, query));
   }
 }

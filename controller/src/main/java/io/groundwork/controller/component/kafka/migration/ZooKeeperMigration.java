@@ -224,7 +224,7 @@ public final class ZooKeeperMigration {
             "controller returned to the brokers",
             Duration.ofMinutes(2),
             new MigrationQuery.ReturnController(
-                ensemble.servers(), ensemble.chroot(), MetadataStore.MILLIS)));
+                ensemble.servers(), ensemble.chroot(), MetadataStore.METADATA_MILLIS)));
     List<Phase> phases = new ArrayList<>();
     phases.add(gates(upToDate));
     phases.add(stop().withGates(List.of(upToDate)).withSteps(steps));

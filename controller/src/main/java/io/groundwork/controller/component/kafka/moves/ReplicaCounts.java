@@ -34,7 +34,7 @@ record ReplicaCounts(
     List<Finding> refusals) {
   static final ReplicaCounts NONE = new ReplicaCounts(Map.of(), Map.of(), Set.of(), List.of());
 
-  private static final int MILLIS = 60_000;
+  private static final int DESCRIBE_MILLIS = 60_000;
 
   /** Compares the topics of the inventory with the cluster. */
   static ReplicaCounts read(
@@ -48,7 +48,8 @@ record ReplicaCounts(
     if (names.isEmpty()) {
       return NONE;
     }
-    TopicQuery.Describe query = new TopicQuery.Describe(brokers.servers(), names, true, MILLIS);
+    TopicQuery.Describe query =
+        new TopicQuery.Describe(brokers.servers(), names, true, DESCRIBE_MILLIS);
     TopicAnswer.Topics topics =
         nodeQueries.ask(brokers.queryHost(), query).orThrow(UnreadableException::new);
     ReplicaCounts counts =

@@ -36,7 +36,7 @@ import java.util.function.BiPredicate;
  * @param asked the brokers as they can be reached when the guard asks
  */
 public record OwnershipGuard(PlanContext planContext, Brokers asked) implements DeferredCheck {
-  private static final int MILLIS = 15_000;
+  private static final int ACL_MILLIS = 15_000;
 
   /**
    * Returns the gate that follows the start of the brokers; none if it has nothing to guard. For
@@ -168,7 +168,9 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
   private Set<String> removedPrincipals(NodeQueries nodeQueries) throws IOException {
     ClusterAnswer.Accounts present =
         nodeQueries
-            .ask(asked.queryHost(), new KafkaQuery.Accounts(asked.servers(), "", Map.of(), MILLIS))
+            .ask(
+                asked.queryHost(),
+                new KafkaQuery.Accounts(asked.servers(), "", Map.of(), ACL_MILLIS))
             .orThrow(why -> new IOException("the accounts cannot be read: " + why));
     Set<String> principals = new TreeSet<>();
     for (String entry : present.states().keySet()) {

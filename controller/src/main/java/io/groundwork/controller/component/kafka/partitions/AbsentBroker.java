@@ -12,7 +12,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
  * stays stopped or its machine is lost.
  */
 final class AbsentBroker {
-  private static final int MILLIS = 10_000;
+  private static final int SYSTEMD_MILLIS = 10_000;
 
   /** Longer than systemd waits before it starts a broker again. */
   private static final int STOPPED_SECONDS = 30;
@@ -24,7 +24,7 @@ final class AbsentBroker {
    */
   static Verdict verdict(Broker broker, String seen, NodeQueries nodeQueries) {
     QueryResult<HostAnswer.UnitActivity> unit =
-        nodeQueries.ask(broker.name(), new NodeQuery.UnitWork(Broker.UNIT, MILLIS));
+        nodeQueries.ask(broker.name(), new NodeQuery.UnitWork(Broker.UNIT, SYSTEMD_MILLIS));
     boolean staysAway =
         unit.mapOrElse(
             state -> state.downSeconds() != null && state.downSeconds() >= STOPPED_SECONDS,

@@ -20,7 +20,7 @@ import java.util.Map;
  * @param offline paths of the directories that the broker has stopped using
  */
 public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
-  private static final int MILLIS = 30_000;
+  private static final int DISK_MILLIS = 30_000;
 
   /**
    * A log directory with its file system.
@@ -52,7 +52,8 @@ public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
       throws UnreadableException {
     return UnreadableException.expect(
             nodeQueries.ask(
-                brokers.queryHost(), new ReplicaQuery.Directories(brokers.servers(), id, MILLIS)))
+                brokers.queryHost(),
+                new ReplicaQuery.Directories(brokers.servers(), id, DISK_MILLIS)))
         .all();
   }
 
@@ -60,14 +61,14 @@ public record BrokerDisks(int id, List<LogDisk> online, List<String> offline) {
   public static List<Answer.Disk> disks(Broker broker, List<String> paths, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-            nodeQueries.ask(broker.name(), new NodeQuery.DiskUsage(paths, MILLIS)))
+            nodeQueries.ask(broker.name(), new NodeQuery.DiskUsage(paths, DISK_MILLIS)))
         .disks();
   }
 
   static Map<String, Long> deletedBytes(Broker broker, List<String> paths, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-            nodeQueries.ask(broker.name(), new NodeQuery.DeletedReplicas(paths, MILLIS)))
+            nodeQueries.ask(broker.name(), new NodeQuery.DeletedReplicas(paths, DISK_MILLIS)))
         .bytes();
   }
 }

@@ -25,7 +25,7 @@ public final class ConsumerLag {
   private static final int SHOWN = 5;
 
   /** For the largest clusters. The probe gives up as soon as one request takes some seconds. */
-  private static final int MILLIS = 120_000;
+  private static final int GROUPS_MILLIS = 120_000;
 
   private ConsumerLag() {}
 
@@ -36,7 +36,7 @@ public final class ConsumerLag {
     }
     QueryResult<ConsumerGroups> result =
         nodeQueries.ask(
-            brokers.queryHost(), new KafkaQuery.Groups(brokers.servers(), SHOWN, MILLIS));
+            brokers.queryHost(), new KafkaQuery.Groups(brokers.servers(), SHOWN, GROUPS_MILLIS));
     if (!result.isAnswered()) {
       return List.of(line(LAG, Level.WARNING, "unknown: " + result.why()));
     }

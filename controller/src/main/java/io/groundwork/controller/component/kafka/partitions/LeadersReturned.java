@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param ids of the brokers
  */
 public record LeadersReturned(Brokers brokers, List<Integer> ids) implements KafkaStep {
-  private static final int MILLIS = 20_000;
+  private static final int ELECTION_MILLIS = 20_000;
   private static final String AUTOMATIC = "auto.leader.rebalance.enable";
 
   /**
@@ -62,6 +62,7 @@ public record LeadersReturned(Brokers brokers, List<Integer> ids) implements Kaf
   public Verdict run(NodeChanges nodeChanges) {
     return Verdict.ofText(
         nodeChanges.change(
-            brokers.queryHost(), new KafkaQuery.ReturnLeaders(brokers.servers(), ids, MILLIS)));
+            brokers.queryHost(),
+            new KafkaQuery.ReturnLeaders(brokers.servers(), ids, ELECTION_MILLIS)));
   }
 }

@@ -26,7 +26,7 @@ import java.util.List;
  * @param ids of the brokers that lacked data when the run began
  */
 public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements KafkaStep {
-  private static final int MILLIS = 20_000;
+  private static final int ELECTION_MILLIS = 20_000;
 
   /** Returns the step; empty unless a broker of a cluster with data returns without its own. */
   public static List<Step> of(Brokers brokers, PlanContext planContext) {
@@ -72,7 +72,7 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
                       brokers.endpoints(),
                       List.of(),
                       KafkaQuery.Layout.Selection.UNHEALTHY,
-                      MILLIS)));
+                      ELECTION_MILLIS)));
       return elect(
           layout.partitions().stream()
               .filter(each -> each.leader() < 0 && each.replicas().stream().anyMatch(ids::contains))
@@ -96,7 +96,8 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
             .toList();
     QueryResult<Answer.Text> answer =
         nodeChanges.change(
-            brokers.queryHost(), new KafkaQuery.ElectLeaders(brokers.endpoints(), unmoved, MILLIS));
+            brokers.queryHost(),
+            new KafkaQuery.ElectLeaders(brokers.endpoints(), unmoved, ELECTION_MILLIS));
     return new Verdict.NotYet(
         "offline: "
             + LogDirectoryChange.some(offline)

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public record OfflineDirectories(Brokers brokers) {
   private static final String CHECK = "log-dir-offline";
   private static final String SUBJECT = "the state of the log directories";
-  private static final int MILLIS = 8000;
+  private static final int LOG_DIRS_MILLIS = 8000;
 
   /** A gate asks at every poll, and a broker that has just died is still registered. */
   private static final int GATE_MILLIS = 3000;
@@ -45,7 +45,7 @@ public record OfflineDirectories(Brokers brokers) {
     if (running.isEmpty()) {
       return;
     }
-    QueryResult<Answer.OfflineDirectories> result = ask(running, MILLIS, nodeQueries);
+    QueryResult<Answer.OfflineDirectories> result = ask(running, LOG_DIRS_MILLIS, nodeQueries);
     if (!result.isAnswered()) {
       findings.add(LiveChecks.noAnswer(null, SUBJECT, result.why()));
       return;

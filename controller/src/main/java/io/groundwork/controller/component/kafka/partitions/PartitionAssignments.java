@@ -10,7 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 /** Lists the partitions assigned to some brokers, as stored in the metadata. */
 public final class PartitionAssignments {
   /** The same timeout as for {@link PartitionStatus}, which reads the same data. */
-  private static final int MILLIS = 30_000;
+  private static final int METADATA_MILLIS = 30_000;
 
   private PartitionAssignments() {}
 
@@ -19,6 +19,7 @@ public final class PartitionAssignments {
       Brokers brokers, BrokerSet on, NodeQueries nodeQueries) throws UnreadableException {
     return UnreadableException.expect(
         nodeQueries.ask(
-            brokers.queryHost(), new KafkaQuery.Assignments(brokers.source(), on, MILLIS)));
+            brokers.queryHost(),
+            new KafkaQuery.Assignments(brokers.source(), on, METADATA_MILLIS)));
   }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * request again.
  */
 public final class PartitionMoveSteps {
-  private static final int MILLIS = 60_000;
+  private static final int ADMIN_MILLIS = 60_000;
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private final Brokers brokers;
   private final @Nullable Broker gone;
@@ -158,7 +158,7 @@ public final class PartitionMoveSteps {
         : List.of(
             request(
                 "broker forgotten",
-                new KafkaQuery.UnregisterBroker(brokers.servers(), id, MILLIS)));
+                new KafkaQuery.UnregisterBroker(brokers.servers(), id, ADMIN_MILLIS)));
   }
 
   /**
@@ -179,7 +179,7 @@ public final class PartitionMoveSteps {
   private Answer.Layout layout(List<String> topics, NodeQueries nodeQueries)
       throws UnreadableException {
     return UnreadableException.expect(
-        nodeQueries.ask(queryHost(), new KafkaQuery.Layout(endpoints(), topics, MILLIS)));
+        nodeQueries.ask(queryHost(), new KafkaQuery.Layout(endpoints(), topics, ADMIN_MILLIS)));
   }
 
   /**
@@ -195,13 +195,13 @@ public final class PartitionMoveSteps {
 
   /** Returns a step that starts the moves. */
   public Step startStep(List<PartitionMove> moves) {
-    return request("moves begun", new KafkaQuery.Reassign(endpoints(), moves, MILLIS));
+    return request("moves begun", new KafkaQuery.Reassign(endpoints(), moves, ADMIN_MILLIS));
   }
 
   /** Returns a step that elects the preferred leaders. */
   public Step leaderElectionStep(List<PartitionMove> moves) {
     return request(
-        "preferred leaders lead", new KafkaQuery.ElectLeaders(endpoints(), moves, MILLIS));
+        "preferred leaders lead", new KafkaQuery.ElectLeaders(endpoints(), moves, ADMIN_MILLIS));
   }
 
   private Step request(String name, KafkaQuery<Answer.Text> query) {

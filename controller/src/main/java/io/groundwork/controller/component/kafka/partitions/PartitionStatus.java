@@ -28,7 +28,7 @@ public record PartitionStatus(Answer.Partitions counted, boolean hasController) 
    * A node reads 50,000 partitions per second; it may be busy, and ZooKeeper before 3.6 takes
    * longer.
    */
-  private static final int MILLIS = 30_000;
+  private static final int METADATA_MILLIS = 30_000;
 
   private static final int SHOWN = 3;
 
@@ -61,7 +61,7 @@ public record PartitionStatus(Answer.Partitions counted, boolean hasController) 
     }
     List<String> named = List.copyOf(brokers.unprotected());
     KafkaQuery.Partitions query =
-        new KafkaQuery.Partitions(brokers.source(), apart, named, minimums, NAMES, MILLIS);
+        new KafkaQuery.Partitions(brokers.source(), apart, named, minimums, NAMES, METADATA_MILLIS);
     Answer.Partitions counted =
         UnreadableException.expect(nodeQueries.ask(brokers.queryHost(), query));
     return new PartitionStatus(

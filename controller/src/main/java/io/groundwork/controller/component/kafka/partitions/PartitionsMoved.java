@@ -30,7 +30,7 @@ record PartitionsMoved(
     Duration timeout,
     Consumer<Answer.Layout> told)
     implements KafkaGate {
-  private static final int MILLIS = 60_000;
+  private static final int LAYOUT_MILLIS = 60_000;
 
   /** How far a move has come. */
   enum Stage {
@@ -58,7 +58,7 @@ record PartitionsMoved(
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     List<String> topics = moves.stream().map(PartitionMove::topic).distinct().sorted().toList();
-    KafkaQuery.Layout query = new KafkaQuery.Layout(brokers.endpoints(), topics, MILLIS);
+    KafkaQuery.Layout query = new KafkaQuery.Layout(brokers.endpoints(), topics, LAYOUT_MILLIS);
     return Verdict.of(
         nodeQueries.ask(brokers.queryHost(), query), layout -> evaluate(layout, nodeQueries));
   }

@@ -20,7 +20,7 @@ import java.util.List;
 
 /** The gates and steps that concern single replicas, and leave the rest of the cluster alone. */
 public record ReplicaSteps(Brokers brokers) {
-  private static final int MILLIS = 60_000;
+  private static final int ALTER_MILLIS = 60_000;
 
   /** Short, because every install asks, also of a cluster that it has yet to repair. */
   private static final int READ_MILLIS = 15_000;
@@ -55,7 +55,7 @@ public record ReplicaSteps(Brokers brokers) {
         brokers,
         "directories chosen",
         PATIENCE,
-        new ReplicaQuery.Place(brokers.servers(), places, MILLIS));
+        new ReplicaQuery.Place(brokers.servers(), places, ALTER_MILLIS));
   }
 
   /**
@@ -72,7 +72,7 @@ public record ReplicaSteps(Brokers brokers) {
         moves.isEmpty() && within.isEmpty() ? "throttles taken away" : "moves throttled",
         PATIENCE,
         new ReplicaQuery.SetOwnThrottles(
-            brokers.servers(), bytesPerSecond, moves, within, keepsWritable, MILLIS));
+            brokers.servers(), bytesPerSecond, moves, within, keepsWritable, ALTER_MILLIS));
   }
 
   /** From 3.7 on, a partition with fewer replicas than its min.insync.replicas accepts messages. */

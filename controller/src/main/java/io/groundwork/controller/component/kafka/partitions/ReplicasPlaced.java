@@ -29,7 +29,7 @@ import java.util.TreeSet;
 public record ReplicasPlaced(
     Brokers brokers, List<ReplicaPlace> places, Duration timeout, Progress progress)
     implements KafkaStep {
-  private static final int MILLIS = 60_000;
+  private static final int ALTER_MILLIS = 60_000;
 
   /**
    * Receives the number of replicas that still move, the bytes that they lack, and those that they
@@ -94,7 +94,8 @@ public record ReplicasPlaced(
     if (!unrequested.isEmpty()) {
       QueryResult<Answer.Text> result =
           nodeChanges.change(
-              brokers.queryHost(), new ReplicaQuery.Place(brokers.servers(), unrequested, MILLIS));
+              brokers.queryHost(),
+              new ReplicaQuery.Place(brokers.servers(), unrequested, ALTER_MILLIS));
       if (!result.isAnswered()) {
         return Verdict.closed(result);
       }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * restart waits for it. If the brokers do not answer, nothing is named: the gates decide alone.
  */
 public final class RunningReassignment {
-  private static final int MILLIS = 3000;
+  private static final int ADMIN_MILLIS = 3000;
 
   private RunningReassignment() {}
 
@@ -39,7 +39,7 @@ public final class RunningReassignment {
       return Optional.empty();
     }
     return nodeQueries
-        .ask(brokers.queryHost(), new Reassignments(brokers.servers(), MILLIS))
+        .ask(brokers.queryHost(), new Reassignments(brokers.servers(), ADMIN_MILLIS))
         .optional()
         .filter(moves -> moves.count() > 0)
         .map(RunningReassignment::describe);

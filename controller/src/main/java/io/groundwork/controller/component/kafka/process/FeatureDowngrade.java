@@ -23,7 +23,7 @@ import java.util.Optional;
  * 3.3.
  */
 public final class FeatureDowngrade {
-  private static final int MILLIS = 8000;
+  private static final int FEATURES_MILLIS = 8000;
 
   private FeatureDowngrade() {}
 
@@ -57,7 +57,8 @@ public final class FeatureDowngrade {
     }
     QueryResult<ClusterAnswer.Settings> settings =
         nodeQueries.ask(
-            brokers.queryHost(), new KafkaQuery.ClusterSettings(brokers.servers(), MILLIS));
+            brokers.queryHost(),
+            new KafkaQuery.ClusterSettings(brokers.servers(), FEATURES_MILLIS));
     if (!settings.isAnswered()) {
       return List.of(
           finding(

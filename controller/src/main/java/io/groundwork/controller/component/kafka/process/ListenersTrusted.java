@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * clients' network.
  */
 public record ListenersTrusted(Broker broker) implements Gate {
-  private static final int MILLIS = 5000;
+  private static final int HANDSHAKE_MILLIS = 5000;
   private static final String KEYSTORE = "ssl.keystore.location";
 
   @Override
@@ -61,7 +61,7 @@ public record ListenersTrusted(Broker broker) implements Gate {
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     String copy = ServiceStartRecord.copyPath(Broker.UNIT, Broker.PROPERTIES);
-    NodeQuery.ConfigurationText query = new NodeQuery.ConfigurationText(copy, MILLIS);
+    NodeQuery.ConfigurationText query = new NodeQuery.ConfigurationText(copy, HANDSHAKE_MILLIS);
     return Verdict.of(nodeQueries.ask(host(), query), started -> check(started, nodeQueries));
   }
 
@@ -85,7 +85,8 @@ public record ListenersTrusted(Broker broker) implements Gate {
       QueryResult<Answer.Text> expiry =
           nodeQueries.ask(
               host(),
-              new NodeQuery.TlsClient(at.host(), at.port(), named.host(), authority, MILLIS));
+              new NodeQuery.TlsClient(
+                  at.host(), at.port(), named.host(), authority, HANDSHAKE_MILLIS));
       if (expiry.isAnswered()) {
         proofs.add(named + " until " + expiry.answer().text());
       } else {

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 /** The properties of a broker that say which messages its topics keep by default. */
 public record RetentionLines(Map<String, String> values) {
 
-  private static final String MILLIS = "log.retention.ms";
+  private static final String RETENTION_MS = "log.retention.ms";
   private static final String MINUTES = "log.retention.minutes";
   private static final String HOURS = "log.retention.hours";
   private static final String BYTES = "log.retention.bytes";
   private static final String CLEANUP = "log.cleanup.policy";
-  private static final List<String> NAMES = List.of(MILLIS, MINUTES, HOURS, BYTES, CLEANUP);
+  private static final List<String> NAMES = List.of(RETENTION_MS, MINUTES, HOURS, BYTES, CLEANUP);
   private static final Map<String, Long> UNITS = Map.of(MINUTES, 60_000L, HOURS, 3_600_000L);
   private static final Map<String, String> DEFAULTS =
       Map.of(HOURS, "168", BYTES, "-1", CLEANUP, "delete");
@@ -114,7 +114,7 @@ public record RetentionLines(Map<String, String> values) {
 
   private static List<String> names(RiskyValue setting) {
     return switch (setting) {
-      case RETENTION -> List.of(MILLIS, MINUTES, HOURS);
+      case RETENTION -> List.of(RETENTION_MS, MINUTES, HOURS);
       case RETENTION_BYTES -> List.of(BYTES);
       case CLEANUP -> List.of(CLEANUP);
       case PARTITIONS -> throw new IllegalArgumentException("partitions delete no messages");

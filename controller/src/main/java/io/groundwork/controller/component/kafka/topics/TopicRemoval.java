@@ -21,7 +21,7 @@ import java.util.List;
 /** Describes a topic that is to be deleted, and deletes it. */
 public record TopicRemoval(Brokers brokers, String topic) {
   private static final String AUTO_CREATE = "auto.create.topics.enable";
-  private static final int MILLIS = 30_000;
+  private static final int DELETE_MILLIS = 30_000;
 
   /** Returns its size, its last write and its readers, one line each. */
   public List<String> describe(TopicContents contents, Instant now) {
@@ -95,7 +95,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
         brokers,
         "topic deleted",
         Duration.ofMinutes(1),
-        new TopicQuery.Delete(brokers.servers(), topic, MILLIS));
+        new TopicQuery.Delete(brokers.servers(), topic, DELETE_MILLIS));
   }
 
   /** Returns the gate that passes when the cluster no longer lists it. */

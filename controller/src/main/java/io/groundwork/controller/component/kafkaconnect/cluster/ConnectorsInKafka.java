@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Reads the connectors from the topic that stores them. No worker needs to run. */
 public record ConnectorsInKafka(Brokers brokers) {
-  private static final int MILLIS = 60_000;
+  private static final int CONSUME_MILLIS = 60_000;
 
   /**
    * Returns them by name, each in the state that it was told to have; none if Connect has never
@@ -34,7 +34,7 @@ public record ConnectorsInKafka(Brokers brokers) {
         TarballService.home(ProgramDirectory.of(facts, Broker.NAME), "current") + "/libs";
     MirrorQuery.ReadConfigTopic query =
         new MirrorQuery.ReadConfigTopic(
-            ClusterLogin.ofMember(brokers.servers()), topic, libraries, MILLIS);
+            ClusterLogin.ofMember(brokers.servers()), topic, libraries, CONSUME_MILLIS);
     return nodeQueries.ask(brokers.queryHost(), query).orThrow().byName();
   }
 }

@@ -59,7 +59,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
   public static final String EXACTLY_ONCE = "exactly.once.source.support";
 
   /** The time limit of a question. A worker gives up on its own health check after 10 s. */
-  public static final int MILLIS = 12_000;
+  public static final int REST_MILLIS = 12_000;
 
   private static final String RENEWAL = Credentials.STARTED_RENEWAL;
 

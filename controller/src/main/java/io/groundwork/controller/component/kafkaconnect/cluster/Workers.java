@@ -95,7 +95,7 @@ public record Workers(
     QueryResult<ConnectAnswer.Connectors> result =
         new QueryResult.NotYet<>("no worker can be reached");
     for (Worker worker : reachable) {
-      result = worker.ask(nodeQueries, at -> new ConnectQuery.Connectors(at, Worker.MILLIS));
+      result = worker.ask(nodeQueries, at -> new ConnectQuery.Connectors(at, Worker.REST_MILLIS));
       if (result.isAnswered()) {
         break;
       }

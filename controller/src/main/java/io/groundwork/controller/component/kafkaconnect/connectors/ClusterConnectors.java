@@ -39,7 +39,7 @@ public record ClusterConnectors(
     for (Worker worker : runningFirst) {
       for (RestEndpoint port : worker.endpoints()) {
         QueryResult<ConnectAnswer.Connectors> result =
-            nodeQueries.ask(worker.name(), new ConnectQuery.Connectors(port, Worker.MILLIS));
+            nodeQueries.ask(worker.name(), new ConnectQuery.Connectors(port, Worker.REST_MILLIS));
         if (result.isAnswered()) {
           return new ClusterConnectors(worker.name(), port, result.answer().byName());
         }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Says what the deletion of a connector leaves behind, and removes its secrets. */
 public record ConnectorRemoval(Workers workers, String name) {
-  private static final int MILLIS = 10_000;
+  private static final int READ_FILE_MILLIS = 10_000;
 
   /**
    * Returns what stays, one line each.
@@ -94,7 +94,7 @@ public record ConnectorRemoval(Workers workers, String name) {
     for (Worker worker : mayHaveFile ? workers.reachable() : List.<Worker>of()) {
       String path = SecretsFile.path(name);
       QueryResult<Answer.Text> content =
-          nodeQueries.ask(worker.name(), new NodeQuery.ConfigurationText(path, MILLIS));
+          nodeQueries.ask(worker.name(), new NodeQuery.ConfigurationText(path, READ_FILE_MILLIS));
       if (content.isAnswered()) {
         // With any other content, a copy would be kept.
         files.put(worker.name(), List.of(new File.Reverted(path, content.answer().text())));

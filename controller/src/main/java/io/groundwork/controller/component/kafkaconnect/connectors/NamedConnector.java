@@ -16,11 +16,12 @@ import java.util.function.Function;
 
 /** The steps that a command takes with one connector of a running cluster. */
 public record NamedConnector(ClusterConnectors cluster, String name) {
-  private static final int MILLIS = 60_000;
+  private static final int REST_MILLIS = 60_000;
 
   /** Returns the step that restarts it and its failed tasks. */
   public Step restart() {
-    return request("connector restarted", new ConnectQuery.Restart(cluster.port(), name, MILLIS));
+    return request(
+        "connector restarted", new ConnectQuery.Restart(cluster.port(), name, REST_MILLIS));
   }
 
   /**
@@ -46,8 +47,9 @@ public record NamedConnector(ClusterConnectors cluster, String name) {
         "connector deleted",
         changes -> {
           QueryResult<Answer.Text> deleted =
-              changes.change(cluster.host(), new ConnectQuery.Delete(cluster.port(), name, MILLIS));
-          ConnectQuery.Connectors list = new ConnectQuery.Connectors(cluster.port(), MILLIS);
+              changes.change(
+                  cluster.host(), new ConnectQuery.Delete(cluster.port(), name, REST_MILLIS));
+          ConnectQuery.Connectors list = new ConnectQuery.Connectors(cluster.port(), REST_MILLIS);
           return Verdict.of(
               deleted.flatMap(proof -> changes.ask(cluster.host(), list)),
               all ->

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * alone, and MirrorMaker's own switch, so that it copies nothing even if an operator resumes it.
  */
 record ConnectorRetirement(Workers workers, String connector) implements Step {
-  private static final int MILLIS = 120_000;
+  private static final int REST_MILLIS = 120_000;
   private static final int FOLLOW_MILLIS = 20_000;
 
   /** Returns the steps for both connectors. */
@@ -73,11 +73,11 @@ record ConnectorRetirement(Workers workers, String connector) implements Step {
       settings.put("enabled", "false");
       change =
           new ConnectQuery.Put(
-              cluster.port(), connector, settings, ConnectorState.Target.RUNNING, MILLIS);
+              cluster.port(), connector, settings, ConnectorState.Target.RUNNING, REST_MILLIS);
     } else if (state.connector().state() != ConnectorState.State.STOPPED) {
       change =
           new ConnectQuery.SetState(
-              cluster.port(), connector, ConnectorState.Target.STOPPED, MILLIS);
+              cluster.port(), connector, ConnectorState.Target.STOPPED, REST_MILLIS);
     } else {
       return state.tasks().isEmpty()
           ? new Verdict.Pass(state.describe())

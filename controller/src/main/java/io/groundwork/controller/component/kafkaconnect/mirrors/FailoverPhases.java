@@ -168,7 +168,9 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
           for (List<GroupPosition> page : pages) {
             Answer.Text unused =
                 nodeQueries
-                    .ask(mirror.host(), new MirrorQuery.CheckPositions(target, page, Mirror.MILLIS))
+                    .ask(
+                        mirror.host(),
+                        new MirrorQuery.CheckPositions(target, page, Mirror.QUERY_MILLIS))
                     .orThrow();
           }
           return new Verdict.Pass(Format.count(positions.size(), "offset") + " as set");
@@ -182,7 +184,7 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
                         new MirrorStep(
                             "groups set",
                             mirror.host(),
-                            new MirrorQuery.SetPositions(target, page, Mirror.MILLIS)))
+                            new MirrorQuery.SetPositions(target, page, Mirror.QUERY_MILLIS)))
                 .toList()),
         gate("Read back", new FailoverGate("groups read back", false, readBack)));
   }

@@ -37,7 +37,7 @@ public final class Mirror {
   /** Longer than the probe waits for a source that has fallen silent. */
   private static final int SOURCE_MILLIS = 40_000;
 
-  static final int MILLIS = 60_000;
+  static final int QUERY_MILLIS = 60_000;
 
   /** Comparing the messages of one partition takes as long as reading them. */
   private static final int TRANSLATION_MILLIS = 4 * 3_600_000;
@@ -160,7 +160,7 @@ public final class Mirror {
 
   QueryResult<MirrorAnswer.Readiness> compare(MirrorRecord stored, NodeQueries nodeQueries) {
     return nodeQueries.ask(
-        host(), new MirrorQuery.Compare(route, site(), stored.topicIds(), MILLIS));
+        host(), new MirrorQuery.Compare(route, site(), stored.topicIds(), QUERY_MILLIS));
   }
 
   /** Returns the positions of the groups, by comparing the messages of both clusters. */
@@ -176,7 +176,8 @@ public final class Mirror {
     List<String> groups = standby(nodeQueries).connectors(name()).groups();
     return pages(
         from ->
-            new MirrorQuery.ReadCheckpoints(route, site().libraries(), groups, from, 10 * MILLIS),
+            new MirrorQuery.ReadCheckpoints(
+                route, site().libraries(), groups, from, 10 * QUERY_MILLIS),
         nodeQueries);
   }
 
@@ -195,12 +196,14 @@ public final class Mirror {
   /** Looks at the clients of both clusters twice, this far apart. */
   public MirrorAnswer.Clients clients(Duration apart, NodeQueries nodeQueries) throws IOException {
     return nodeQueries
-        .ask(host(), new MirrorQuery.WatchClients(route, (int) apart.toMillis(), MILLIS))
+        .ask(host(), new MirrorQuery.WatchClients(route, (int) apart.toMillis(), QUERY_MILLIS))
         .orThrow();
   }
 
   public MirrorAnswer.Backlog backlog(NodeQueries nodeQueries) throws IOException {
-    return nodeQueries.ask(host(), new MirrorQuery.ReadBacklog(route, site(), MILLIS)).orThrow();
+    return nodeQueries
+        .ask(host(), new MirrorQuery.ReadBacklog(route, site(), QUERY_MILLIS))
+        .orThrow();
   }
 
   /** Counts what the source has after the last message that the stopped mirror has copied. */
@@ -214,7 +217,11 @@ public final class Mirror {
         .ask(
             host(),
             new MirrorQuery.ReadCopies(
-                route.target(), selection(), site().libraries(), (int) watched.toMillis(), MILLIS))
+                route.target(),
+                selection(),
+                site().libraries(),
+                (int) watched.toMillis(),
+                QUERY_MILLIS))
         .orThrow();
   }
 

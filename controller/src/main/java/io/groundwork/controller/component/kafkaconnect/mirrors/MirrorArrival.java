@@ -46,7 +46,10 @@ record MirrorArrival(Mirror mirror) implements Gate {
         return new Verdict.Pass(stored == null ? "not installed by this run" : "has failed over");
       }
       long now =
-          nodeQueries.ask(mirror.host(), new NodeQuery.Clock(Mirror.MILLIS)).orThrow().value();
+          nodeQueries
+              .ask(mirror.host(), new NodeQuery.Clock(Mirror.QUERY_MILLIS))
+              .orThrow()
+              .value();
       if (Math.abs(now - stored.createdMillis()) > PATIENCE.toMillis()) {
         return new Verdict.Pass("installed; 'groundwork status' shows how far it is behind");
       }

@@ -261,7 +261,7 @@ public final class MirrorReadiness {
           nodeQueries.ask(
               mirror.host(),
               new MirrorQuery.ReadRights(
-                  mirror.route().source(), mirror.selection(), Mirror.MILLIS));
+                  mirror.route().source(), mirror.selection(), Mirror.QUERY_MILLIS));
       if (!read.isAnswered()) {
         warn(
             "the users and rights of the source cannot be compared",

@@ -75,12 +75,12 @@ public record MirrorRemoval(
           new MirrorStep(
               "positions of " + connector + " deleted",
               cluster.host(),
-              new ConnectQuery.DeleteOffsets(cluster.port(), connector, Mirror.MILLIS)));
+              new ConnectQuery.DeleteOffsets(cluster.port(), connector, Mirror.QUERY_MILLIS)));
       steps.add(
           new MirrorStep(
               connector + " deleted",
               cluster.host(),
-              new ConnectQuery.Delete(cluster.port(), connector, Mirror.MILLIS)));
+              new ConnectQuery.Delete(cluster.port(), connector, Mirror.QUERY_MILLIS)));
     }
     List<Phase> phases =
         new ArrayList<>(List.of(new Phase(Worker.NAME, "Remove", Map.of()).withSteps(steps)));
@@ -96,7 +96,8 @@ public record MirrorRemoval(
                             new MirrorStep(
                                 topic + " deleted",
                                 brokers.queryHost(),
-                                new TopicQuery.Delete(brokers.servers(), topic, Mirror.MILLIS)))
+                                new TopicQuery.Delete(
+                                    brokers.servers(), topic, Mirror.QUERY_MILLIS)))
                     .toList()));
     return phases;
   }

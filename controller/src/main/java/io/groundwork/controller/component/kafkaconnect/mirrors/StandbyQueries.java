@@ -42,7 +42,7 @@ record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
             MirrorSelection.named(name),
             WorkerTopic.CONFIGS.topic(),
             libraries(),
-            Mirror.MILLIS))
+            Mirror.QUERY_MILLIS))
         .orThrow();
   }
 
@@ -58,10 +58,10 @@ record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
             .queried()
             .ask(
                 nodeQueries,
-                at -> new ConnectQuery.Offsets(at, wanted.messagesConnector(), Mirror.MILLIS))
+                at -> new ConnectQuery.Offsets(at, wanted.messagesConnector(), Mirror.QUERY_MILLIS))
             .orThrow();
     return ask(new MirrorQuery.FindOwnMessages(
-            member(), wanted, copied, positions, libraries(), 10 * Mirror.MILLIS))
+            member(), wanted, copied, positions, libraries(), 10 * Mirror.QUERY_MILLIS))
         .orThrow()
         .names();
   }

@@ -83,7 +83,7 @@ public record LoadedPlugins(Workers workers) {
 
   private static Optional<List<ConnectAnswer.Plugin>> ask(Worker worker, NodeQueries nodeQueries) {
     return worker
-        .ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS))
+        .ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.REST_MILLIS))
         .map(ConnectAnswer.Plugins::all)
         .optional();
   }

@@ -40,7 +40,7 @@ record PluginsLoad(
     HostJdk jdk,
     Map<String, Map<String, String>> connectors)
     implements Gate {
-  private static final int MILLIS = 600_000;
+  private static final int SCAN_MILLIS = 600_000;
 
   @Override
   public String name() {
@@ -113,7 +113,7 @@ record PluginsLoad(
         answer =
             nodeQueries.ask(
                 worker.name(),
-                new PluginScan(Worker.NAME, jdk.home(), worker.home(), directories, MILLIS));
+                new PluginScan(Worker.NAME, jdk.home(), worker.home(), directories, SCAN_MILLIS));
       }
     }
     return answer;
@@ -236,7 +236,7 @@ record PluginsLoad(
   private List<UsedClass> loaded(ConnectAnswer.Connectors present, NodeQueries nodeQueries) {
     List<UsedClass> used = classes(present.byName());
     QueryResult<ConnectAnswer.Plugins> loaded =
-        workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.MILLIS));
+        workers.queried().ask(nodeQueries, at -> new ConnectQuery.Plugins(at, Worker.REST_MILLIS));
     used.removeIf(
         each -> loaded.matches(it -> it.all().stream().noneMatch(p -> each.means(p.className()))));
     return used;

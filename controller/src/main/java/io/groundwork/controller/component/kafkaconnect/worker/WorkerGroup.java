@@ -37,7 +37,7 @@ record WorkerGroup(Answer.Members members) {
   static QueryResult<Answer.Members> ask(Brokers brokers, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         brokers.queryHost(),
-        new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.MILLIS));
+        new KafkaQuery.Members(brokers.servers(), Workers.GROUP, Worker.REST_MILLIS));
   }
 
   boolean has(Worker worker) {

@@ -144,7 +144,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
             worker.ask(
                 at ->
                     nodeTrials.attempt(
-                        worker.name(), new ConnectQuery.ReachLeader(at, Worker.MILLIS)));
+                        worker.name(), new ConnectQuery.ReachLeader(at, Worker.REST_MILLIS)));
         if (!result.isAnswered()) {
           return new Verdict.NotYet(worker.name() + ": " + result.why());
         }

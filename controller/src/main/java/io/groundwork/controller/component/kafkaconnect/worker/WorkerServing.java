@@ -50,7 +50,7 @@ record WorkerServing(Worker worker) implements Gate, Gate.StartupProgress {
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     QueryResult<ConnectAnswer.Healthy> result =
-        worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.MILLIS));
+        worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.REST_MILLIS));
     if (!result.isAnswered()) {
       return new Verdict.NotYet(result.why());
     }

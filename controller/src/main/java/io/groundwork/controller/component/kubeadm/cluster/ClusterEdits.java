@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.JsonField;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.PodSubnet;
 import io.groundwork.inventory.value.Cidr;
@@ -34,7 +35,6 @@ public final class ClusterEdits {
   static final String ALLOCATES = argument("kube-controller-manager", "allocate-node-cidrs");
   static final String ENDPOINT = "/etc/kubernetes/admin.conf#    server: https://";
 
-  private static final Pattern SUBNET = Pattern.compile("\"subnet\": \"([^\"]+)\"");
   private static final Pattern NODE = Pattern.compile("CN=([^@,]+)@\\d+");
   private static final String NEW_CLUSTER =
       " Another value needs a new cluster: reset --delete-data with the former inventory deletes"
@@ -119,7 +119,7 @@ public final class ClusterEdits {
   }
 
   private void podsOfNode() {
-    Optional<String> present = content(PLUGINS).flatMap(text -> group(SUBNET, text));
+    Optional<String> present = content(PLUGINS).flatMap(text -> JsonField.first("subnet", text));
     Cidr wanted = PodSubnet.of(cluster.settings(), node.host());
     if (!cluster.settings().usesRoutes()) {
       if (present.isPresent()) {

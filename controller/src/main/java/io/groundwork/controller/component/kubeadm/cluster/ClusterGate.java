@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** A gate that asks the cluster with the kubectl of a control plane node. */
 interface ClusterGate extends Gate {
-  int MILLIS = 20_000;
+  int KUBECTL_MILLIS = 20_000;
   String SYSTEM = "kube-system";
   String KUBELET = "kubelet.service";
 
@@ -49,7 +49,7 @@ interface ClusterGate extends Gate {
       List<String> columns,
       Function<List<List<String>>, Verdict> evaluation) {
     KubernetesQuery.Objects query =
-        new KubernetesQuery.Objects(kind, SYSTEM, selector, columns, MILLIS);
+        new KubernetesQuery.Objects(kind, SYSTEM, selector, columns, KUBECTL_MILLIS);
     return Verdict.of(
         nodeQueries.ask(controlPlane(), query), table -> evaluation.apply(rows(table, columns)));
   }

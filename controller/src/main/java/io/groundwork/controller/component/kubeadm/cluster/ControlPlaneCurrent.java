@@ -31,6 +31,7 @@ record ControlPlaneCurrent(Host node) implements ClusterGate {
   public Verdict check(NodeQueries nodeQueries) {
     return Verdict.ofText(
         nodeQueries.ask(
-            node.name(), new KubernetesQuery.ServersCurrent(KubeNode.nodeName(node), MILLIS)));
+            node.name(),
+            new KubernetesQuery.ServersCurrent(KubeNode.nodeName(node), KUBECTL_MILLIS)));
   }
 }

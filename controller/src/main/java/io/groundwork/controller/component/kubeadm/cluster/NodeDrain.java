@@ -114,7 +114,7 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       return Verdict.of(
-          nodeQueries.ask(node.name(), new RebootQuery.Boot(MILLIS)),
+          nodeQueries.ask(node.name(), new RebootQuery.Boot(KUBECTL_MILLIS)),
           boot -> check(boot.id(), nodeQueries));
     }
 

@@ -71,13 +71,15 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image)
   public Verdict attempt(NodeTrials nodeTrials) {
     String manifest = MANIFEST.formatted(NAME, SYSTEM, image);
     QueryResult<Answer.Text> created =
-        nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, false, MILLIS));
+        nodeTrials.attempt(
+            controlPlane, new KubernetesQuery.Temporary(manifest, false, KUBECTL_MILLIS));
     if (!created.isAnswered()) {
       return Verdict.closed(created);
     }
     Verdict verdict = start(nodeTrials);
     QueryResult<Answer.Text> deleted =
-        nodeTrials.attempt(controlPlane, new KubernetesQuery.Temporary(manifest, true, MILLIS));
+        nodeTrials.attempt(
+            controlPlane, new KubernetesQuery.Temporary(manifest, true, KUBECTL_MILLIS));
     return verdict instanceof Verdict.Pass && !deleted.isAnswered()
         ? Verdict.closed(deleted)
         : verdict;
@@ -148,7 +150,8 @@ record PodsConnected(String controlPlane, List<Host> nodes, String image)
           QueryResult<Answer.Text> result =
               nodeQueries.ask(
                   node.name(),
-                  new KubernetesQuery.PodConnections(pod.uid(), targets, dns, DNS_NAME, MILLIS));
+                  new KubernetesQuery.PodConnections(
+                      pod.uid(), targets, dns, DNS_NAME, KUBECTL_MILLIS));
           if (!result.isAnswered()) {
             String why = "from a pod on " + node.name() + ": " + result.why();
             return evaluate(

@@ -38,7 +38,7 @@ final class UpgradeGates {
     public Verdict check(NodeQueries nodeQueries) {
       return Verdict.of(
           nodeQueries.ask(
-              host, new KubernetesQuery.ProgramVersion(tree, program, ClusterGate.MILLIS)),
+              host, new KubernetesQuery.ProgramVersion(tree, program, ClusterGate.KUBECTL_MILLIS)),
           version ->
               version.text().equals(wanted.text())
                   ? new Verdict.Pass(version.text())

@@ -21,7 +21,7 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
   /** The name of the check, and in {@code accept}. */
   public static final String NAME = "images-available";
 
-  private static final int MILLIS = 120_000;
+  private static final int SEARCH_MILLIS = 120_000;
 
   /**
    * Reports the images that a node cannot get.
@@ -46,7 +46,7 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
         missing.isEmpty()
             ? new QueryResult.Answered<>(
                 new Answer.Text("the archives have " + String.join(", ", images)))
-            : nodeQueries.ask(host.name(), new ImageSearch(missing, MILLIS));
+            : nodeQueries.ask(host.name(), new ImageSearch(missing, SEARCH_MILLIS));
     report(host, answer, setting);
   }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * joined a cluster, because the checks are for new nodes.
  */
 public record KubeadmPreflightGate(KubeNode kubeNode) implements Gate {
-  private static final int MILLIS = 60_000;
+  private static final int PREFLIGHT_MILLIS = 60_000;
 
   /** Checks that may pass a moment later, because the runtime has just been started. */
   private static final Set<String> PASSING = Set.of("CRI", "Service-Kubelet");
@@ -66,7 +66,7 @@ public record KubeadmPreflightGate(KubeNode kubeNode) implements Gate {
                 PreflightConfig.of(kubeNode).text(),
                 KernelRequirements.ignored(kubeNode.host()),
                 PreflightRules.of(kubeNode),
-                MILLIS)),
+                PREFLIGHT_MILLIS)),
         text -> evaluate(PreflightReport.parse(text.text())));
   }
 

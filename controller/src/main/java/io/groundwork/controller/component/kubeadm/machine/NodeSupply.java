@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Asks a node whether it can get the packages, kernel modules and images that Kubernetes needs. */
 public final class NodeSupply {
-  private static final int MILLIS = 30_000;
+  private static final int MODPROBE_MILLIS = 30_000;
 
   /** Includes the download of the metadata of all repositories. */
   private static final int PACKAGE_MILLIS = 600_000;
@@ -127,7 +127,7 @@ public final class NodeSupply {
     }
     List<String> command = List.of("modprobe", "--dry-run", "--", name);
     QueryResult<Answer.Numeric> exit =
-        nodeQueries.ask(node.name(), new NodeQuery.ExitCode(command, MILLIS));
+        nodeQueries.ask(node.name(), new NodeQuery.ExitCode(command, MODPROBE_MILLIS));
     if (exit.matches(code -> code.value() == 0)) {
       new HostCheck(findings, node.name(), KernelRequirements.module(name))
           .pass(name + " can be loaded");

@@ -32,7 +32,7 @@ public record ClassesFound(
     boolean isCertain,
     String action)
     implements Gate {
-  private static final int MILLIS = 30_000;
+  private static final int SEARCH_MILLIS = 30_000;
   private static final Pattern OWN = Pattern.compile("(org\\.apache\\.)?(kafka|zookeeper)\\.");
   private static final String AGENT = "-javaagent:";
   private static final String BOOT = "-Xbootclasspath/a:";
@@ -71,7 +71,7 @@ public record ClassesFound(
 
   private QueryResult<HostAnswer.Classes> search(NodeQueries nodeQueries) {
     return nodeQueries.ask(
-        host, new NodeQuery.Classes(classPath, List.copyOf(classes.keySet()), MILLIS));
+        host, new NodeQuery.Classes(classPath, List.copyOf(classes.keySet()), SEARCH_MILLIS));
   }
 
   private Verdict evaluate(HostAnswer.Classes found) {

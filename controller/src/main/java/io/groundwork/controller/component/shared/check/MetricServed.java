@@ -16,7 +16,7 @@ import java.time.Duration;
 public record MetricServed(
     String component, Host machine, String unit, int port, String metric, String text)
     implements Gate {
-  private static final int MILLIS = 10_000;
+  private static final int METRIC_MILLIS = 10_000;
 
   @Override
   public String name() {
@@ -42,7 +42,7 @@ public record MetricServed(
   public Verdict check(NodeQueries nodeQueries) {
     return Verdict.of(
         nodeQueries.ask(
-            machine.name(), new NodeQuery.Metric(machine.address(), port, metric, MILLIS)),
+            machine.name(), new NodeQuery.Metric(machine.address(), port, metric, METRIC_MILLIS)),
         line ->
             line.text().contains(text)
                 ? new Verdict.Pass((text.isEmpty() ? "" : text + " ") + "on port " + port)

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UncopiedData(SortedSet<String> names, @Nullable String unknown) {
   /** Enough for the files of tens of thousands of partitions. */
-  private static final int MILLIS = 60_000;
+  private static final int COMPARE_MILLIS = 60_000;
 
   /**
    * Compares the directories on a host.
@@ -27,7 +27,7 @@ public record UncopiedData(SortedSet<String> names, @Nullable String unknown) {
   public static UncopiedData of(
       String host, String from, List<String> to, NodeQueries nodeQueries) {
     QueryResult<HostAnswer.Uncopied> result =
-        nodeQueries.ask(host, new NodeQuery.Uncopied(from, to, MILLIS));
+        nodeQueries.ask(host, new NodeQuery.Uncopied(from, to, COMPARE_MILLIS));
     return result.isAnswered()
         ? new UncopiedData(new TreeSet<>(result.answer().bySubdirectory().keySet()), null)
         : new UncopiedData(new TreeSet<>(), result.why());

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record HandBackValues(String component, String file, ValueComparison comparison) {
 
-  private static final int MILLIS = 10_000;
+  private static final int READ_FILE_MILLIS = 10_000;
 
   /** Compares two sets of properties as the service reads them. */
   @FunctionalInterface
@@ -51,7 +51,7 @@ public record HandBackValues(String component, String file, ValueComparison comp
       HostCheck check = new HostCheck(findings, host.name(), "hand-back-values");
       String copy = ServiceStartRecord.copyPath(handBack.unit(), file);
       QueryResult<Answer.Text> started =
-          nodeQueries.ask(host.name(), new NodeQuery.ConfigurationText(copy, MILLIS));
+          nodeQueries.ask(host.name(), new NodeQuery.ConfigurationText(copy, READ_FILE_MILLIS));
       if (!started.isAnswered()) {
         check.warning(
             "the values of " + component + " that go back cannot be listed",

@@ -82,7 +82,7 @@ class CombinedControllersTest {
     assertThat(quorum.queries())
         .containsOnly(
             new KafkaQuery.StaticQuorum(
-                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.MILLIS));
+                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.QUORUM_MILLIS));
     assertThat(cluster.gates(BROKER)).extracting(Gate::component).containsOnly(BROKER);
     assertThat(cluster.gates(BROKER))
         .flatExtracting(Gate::suspects)

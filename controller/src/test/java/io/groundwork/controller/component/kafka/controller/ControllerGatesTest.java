@@ -63,7 +63,7 @@ class ControllerGatesTest {
     assertThat(quorum.queries())
         .containsOnly(
             new KafkaQuery.Quorum(
-                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.MILLIS));
+                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.QUORUM_MILLIS));
   }
 
   @Test
