@@ -42,7 +42,7 @@ public record DataGuard(DataRecord record) {
 
       # Prints why the path does not have the recorded data; nothing if it has.
       difference() {
-        first=$({ ls -A "$path/" 2>/dev/null || echo unreadable; } | grep -vx -m 1 'lost+found')
+        first=$(find "$path/" -name lost+found -prune -o ! -type d -print -quit 2>/dev/null || echo unreadable)
         if [ ! -d "$path" ]; then
           # The kubelet itself refuses a missing volume, and goes on with the other pods.
           case $kind/$expected in volume/* | pod_store/* | */nothing) ;; *) echo 'is gone' ;; esac

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record DirectoryState(FileSystemId fileSystem, Content content, long inode) {
   private static final String NO_UUID = "-";
 
-  /** What a directory contains. lost+found does not count. */
+  /**
+   * What a directory contains. lost+found does not count, nor do folders without files: a pod
+   * creates its own before it checks the volume.
+   */
   public enum Content {
     MISSING,
     EMPTY,

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,9 @@ final class DirectoryStates {
   private static Content content(Path directory) {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
-        if (!entry.endsWith("lost+found")) {
+        if (!entry.endsWith("lost+found")
+            && (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                || content(entry) == Content.FILLED)) {
           return Content.FILLED;
         }
       }

@@ -59,7 +59,12 @@ class DataGuardTest {
       Files.move(data, root.resolve("away"));
     }
     if (event.equals("replaced")) {
-      Files.createDirectories(data.resolve("lost+found"));
+      Files.createFile(Files.createDirectories(data.resolve("lost+found")).resolve("#12"));
+      Files.createDirectories(data.resolve("made/by a pod"));
+    }
+    if (event.equals("nested")) {
+      Files.move(
+          data.resolve("file"), Files.createDirectories(data.resolve("a/b")).resolve("file"));
     }
     if (event.equals("emptied")) {
       Files.delete(data.resolve("file"));
@@ -81,6 +86,7 @@ class DataGuardTest {
   @ParameterizedTest
   @CsvSource({
     "MEMBER, nothing, , 0",
+    "MEMBER, nested, , 0",
     "MEMBER, moved, is gone, 1",
     "MEMBER, emptied, is empty, 1",
     "MEMBER, unmounted, lies on another file system, 1",

@@ -63,6 +63,13 @@ class EmptyVolumeIT {
       clients.write(ALONE, MESSAGES, Duration.ZERO);
       clients.write(COPIED, MESSAGES, Duration.ZERO);
 
+      String cluster = lab.kafka4Inventory().get("/cluster");
+      CommandOutput reset =
+          run("reset", "--only", "kubernetes-storage", "--delete-data", cluster, "--yes");
+      assertThat(reset.expectExit(3).toString().replaceAll("\\s+", " "))
+          .contains("it has volumes of the pods", "kafka/kafka-0");
+      clients.assertKept(ALONE, MESSAGES);
+
       lab.asRoot("node2", "mv %1$s %1$s.away".formatted(VOLUME));
       tools.run("delete", "pod", pod, "--namespace=kafka");
       assertInstallNames(VOLUME + " is gone");
@@ -70,7 +77,7 @@ class EmptyVolumeIT {
 
       lab.asRoot("node2", "install -d -o 1000 -g 1000 -m 2770 " + VOLUME);
       awaitRefusal(tools, pod);
-      assertInstallNames(VOLUME + " ");
+      assertInstallNames(VOLUME + " was replaced by an empty directory");
       clients.assertKept(COPIED, MESSAGES);
 
       lab.asRoot("node2", "rm -r %1$s; mv %1$s.away %1$s".formatted(VOLUME));
