@@ -12,8 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +28,6 @@ class LockedOutIT {
 
   private static final String SECURITY = "/components/security";
   private static final Pattern LOGIN = Pattern.compile("username=\"(.+?)\" password=\"(.+?)\"");
-  private static final String REST =
-      "curl -so /dev/null -w '%%{http_code}' --cert %s --cacert /etc/kafka-connect/rest-authority.pem https://%s:8083/connectors || true";
 
   private final Lab lab;
   private final Path folder;
@@ -63,8 +64,8 @@ class LockedOutIT {
     retired.put("ann", password("ann"));
     retired.put("bob", password("bob"));
     assertThat(accepted(retired)).hasSize(6);
-    lab.asRoot("node2", "cp /etc/kafka-connect/rest.pem /root/old.pem");
-    assertThat(rest("/root/old.pem")).isEqualTo("200");
+    String retiredKey = restKey();
+    assertThat(restAccepts(retiredKey)).isTrue();
 
     cluster
         .set(SECURITY + "/renewal", "2")
@@ -92,8 +93,8 @@ class LockedOutIT {
             "security.renewal is 1, but 2 was installed",
             "groundwork client bob");
     assertThat(accepted(retired)).isEmpty();
-    assertThat(rest("/root/old.pem")).isEqualTo("000");
-    assertThat(rest("/etc/kafka-connect/rest.pem")).isEqualTo("200");
+    assertThat(restAccepts(retiredKey)).isFalse();
+    assertThat(restAccepts(restKey())).isTrue();
     present.put("ann", password("ann"));
     present.put("bob", password("bob"));
     assertThat(accepted(present)).hasSize(6);
@@ -124,8 +125,34 @@ class LockedOutIT {
     return LOGIN.matcher(jaas).results().findFirst().orElseThrow().group(2);
   }
 
-  private String rest(String key) {
-    return lab.asRoot("node2", REST.formatted(key, MirrorSites.address(cluster))).strip();
+  private String restKey() {
+    return lab.asRoot("node2", "cat /etc/kafka-connect/rest.pem");
+  }
+
+  /** Tries a key at the REST port. With TLS 1.2, a refusal is part of the handshake. */
+  private boolean restAccepts(String key) throws IOException {
+    Map<String, String> files =
+        Map.of(
+            "ssl.keystore.type",
+            "PEM",
+            "ssl.keystore.key",
+            key,
+            "ssl.keystore.certificate.chain",
+            key,
+            "ssl.truststore.type",
+            "PEM",
+            "ssl.truststore.certificates",
+            lab.asRoot("node2", "cat /etc/kafka-connect/rest-authority.pem"));
+    try (DefaultSslEngineFactory tls = new DefaultSslEngineFactory()) {
+      tls.configure(new ConfigDef().withClientSslSupport().parse(files));
+      try (SSLSocket socket =
+          (SSLSocket)
+              tls.sslContext()
+                  .getSocketFactory()
+                  .createSocket(MirrorSites.address(cluster), 8083)) {
+        return RetiredKeysIT.completesHandshake(socket);
+      }
+    }
   }
 
   /** Returns the accounts that can log in with these passwords. */

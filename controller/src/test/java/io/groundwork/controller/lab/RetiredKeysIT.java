@@ -164,7 +164,7 @@ class RetiredKeysIT {
     }
   }
 
-  private static boolean completesHandshake(SSLSocket socket) throws IOException {
+  static boolean completesHandshake(SSLSocket socket) throws IOException {
     socket.setSoTimeout(HANDSHAKE_MILLIS);
     socket.setEnabledProtocols(new String[] {"TLSv1.2"});
     try {
