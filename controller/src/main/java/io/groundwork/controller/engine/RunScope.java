@@ -19,9 +19,6 @@ import java.util.Set;
  */
 public record RunScope(Set<String> changeableHosts, Set<String> selectedComponents, int forks) {
 
-  /** The default number of hosts to work on at the same time. */
-  public static final int FORKS = 32;
-
   /**
    * Parses the options of the user.
    *

@@ -1,7 +1,9 @@
 package io.groundwork.controller.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class JsonFieldTest {
@@ -9,6 +11,14 @@ class JsonFieldTest {
   void aValueIsFoundAtAnyDepthAndAlsoBeforeADamagedEnd() {
     assertThat(JsonField.first("id", "{\"a\":[\"id\",{\"id\" : 7}],\"id\":8}")).contains("7");
     assertThat(JsonField.first("id", "{\"id\":\"A\",\"rest")).contains("A");
+  }
+
+  @Test
+  void anArrayGivesAllItsValuesAndABrokenOneIsAnError() throws IOException {
+    assertThat(JsonField.values("e", "{\"a\":[1],\"e\":[\"x\",\"y\"],\"z\":2}"))
+        .containsExactly("x", "y");
+    assertThatThrownBy(() -> JsonField.values("e", "{\"e\":[\"x\""))
+        .isInstanceOf(IOException.class);
   }
 
   @Test

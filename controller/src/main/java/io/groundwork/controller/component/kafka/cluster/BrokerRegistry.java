@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.controller.component.JsonField;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,17 +40,13 @@ public record BrokerRegistry(Map<Integer, List<String>> endpoints, @Nullable Int
     for (Map.Entry<String, String> znode : tree.entrySet()) {
       String path = znode.getKey();
       if (path.startsWith(ids)) {
-        endpoints.put(Integer.valueOf(path.substring(ids.length())), endpoints(znode.getValue()));
+        endpoints.put(
+            Integer.valueOf(path.substring(ids.length())),
+            JsonField.values("endpoints", znode.getValue()));
       }
     }
     String controller = tree.get("/controller");
-    Object id = controller == null ? null : ZnodeJson.object(controller).get("brokerid");
-    return new BrokerRegistry(endpoints, id == null ? null : Integer.valueOf(id.toString()));
-  }
-
-  private static List<String> endpoints(String json) throws IOException {
-    return ZnodeJson.object(json).get("endpoints") instanceof List<?> list
-        ? list.stream().map(String::valueOf).toList()
-        : List.of();
+    List<String> id = controller == null ? List.of() : JsonField.values("brokerid", controller);
+    return new BrokerRegistry(endpoints, id.isEmpty() ? null : Integer.valueOf(id.get(0)));
   }
 }

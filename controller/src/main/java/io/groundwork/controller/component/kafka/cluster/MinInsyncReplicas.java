@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.query.Answer.PartitionHealth;
+import io.groundwork.controller.component.JsonField;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,14 +71,7 @@ public record MinInsyncReplicas(Brokers brokers, Map<String, String> configurati
     if (json == null || json.isEmpty()) {
       return null;
     }
-    try {
-      return ZnodeJson.object(json).get("config") instanceof Map<?, ?> config
-              && config.get(SETTING) instanceof String value
-          ? value
-          : null;
-    } catch (IOException e) {
-      return null; // not written by Kafka, which could not read it either
-    }
+    return JsonField.first(SETTING, json).orElse(null);
   }
 
   private static int number(String text) {

@@ -1,13 +1,11 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.Optional;
 
 /**
@@ -18,7 +16,6 @@ import java.util.Optional;
 public final class DaemonJson {
   public static final String DRIVER = "native.cgroupdriver=systemd";
   private static final String OPTIONS = "exec-opts";
-  private static final JsonFactory FACTORY = new JsonFactory();
 
   private DaemonJson() {}
 
@@ -47,47 +44,14 @@ public final class DaemonJson {
     }
   }
 
-  /** Copies the file token by token, so that nothing else is lost or changed. */
   private static String with(String text) throws IOException {
-    StringWriter out = new StringWriter();
-    try (JsonParser parser = FACTORY.createParser(text);
-        JsonGenerator json = FACTORY.createGenerator(out)) {
-      json.useDefaultPrettyPrinter();
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new IOException("not a JSON object");
-      }
-      json.writeStartObject();
-      boolean added = false;
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        String name = parser.currentName();
-        parser.nextToken();
-        json.writeFieldName(name);
-        if (name.equals(OPTIONS) && parser.currentToken() == JsonToken.START_ARRAY) {
-          options(parser, json);
-          added = true;
-        } else {
-          json.copyCurrentStructure(parser);
-        }
-      }
-      if (!added) {
-        json.writeFieldName(OPTIONS);
-        json.writeStartArray();
-        json.writeString(DRIVER);
-        json.writeEndArray();
-      }
-      json.writeEndObject();
+    JsonMapper mapper = new JsonMapper();
+    if (!(mapper.readTree(text) instanceof ObjectNode settings)) {
+      throw new IOException("not a JSON object");
     }
-    return out + "\n";
-  }
-
-  private static void options(JsonParser parser, JsonGenerator json) throws IOException {
-    json.writeStartArray();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      if (!parser.getText().startsWith("native.cgroupdriver=")) {
-        json.copyCurrentEvent(parser);
-      }
-    }
-    json.writeString(DRIVER);
-    json.writeEndArray();
+    ArrayNode options =
+        settings.get(OPTIONS) instanceof ArrayNode present ? present : settings.putArray(OPTIONS);
+    options.removeIf(option -> option.asText().startsWith("native.cgroupdriver=")).add(DRIVER);
+    return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(settings) + "\n";
   }
 }
