@@ -17,7 +17,13 @@ class PagesTest {
   static List<Page> pages() throws IOException {
     try (Stream<Path> docs = Files.list(Page.ROOT.resolve("docs"))) {
       return Stream.concat(
-              Stream.of("README.md", "CHANGELOG.md", "bench/README.md", "vagrant/README.md"),
+              Stream.of(
+                  "README.md",
+                  "CHANGELOG.md",
+                  "CONTRIBUTING.md",
+                  "SECURITY.md",
+                  "bench/README.md",
+                  "vagrant/README.md"),
               docs.map(file -> "docs/" + file.getFileName()).filter(name -> name.endsWith(".md")))
           .map(Page::read)
           .toList();
