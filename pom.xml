@@ -15,7 +15,13 @@
     <module>agent/login</module>
     <module>agent/probe</module>
     <module>vagrant/tarballs</module>
+    <module>controller/core</module>
+    <module>controller/kafka</module>
+    <module>controller/connect</module>
+    <module>controller/kubernetes</module>
+    <module>controller/cli</module>
     <module>controller</module>
+    <module>controller/lab</module>
   </modules>
 
   <properties>
@@ -48,6 +54,8 @@
     <!-- What is configured wins over -DskipTests, so that must be asked for here. -->
     <skipTests>false</skipTests>
     <surefire.skip>${skipTests}</surefire.skip>
+    <!-- The modules below controller/ share the samples and golden files in controller/src/test/resources. -->
+    <tests.directory>${project.basedir}</tests.directory>
     <it.groups>main-job</it.groups>
     <it.excludedGroups/>
 
@@ -225,11 +233,41 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <execution>
+              <!--
+                jte writes its sources anew in every build, and the compiler would take that for an edit. It reads this copy instead,
+                which changes only with the content. A module that has templates sets the phase.
+              -->
+              <id>templates</id>
+              <phase>none</phase>
+              <goals><goal>copy-resources</goal></goals>
+              <configuration>
+                <outputDirectory>${project.build.directory}/generated-sources/jte</outputDirectory>
+                <changeDetection>content</changeDetection>
+                <resources>
+                  <resource><directory>${project.build.directory}/jte</directory></resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <execution>
+              <!-- For the tests of later modules; a module that has fixtures sets the phase. Maven asks for the jar also if tests are skipped. -->
+              <id>fixtures</id>
+              <phase>none</phase>
+              <goals><goal>test-jar</goal></goals>
+              <configuration>
+                <skip>false</skip>
+                <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -255,6 +293,18 @@
           <groupId>gg.jte</groupId>
           <artifactId>jte-maven-plugin</artifactId>
           <version>${jte-plugin.version}</version>
+          <configuration>
+            <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+            <targetDirectory>${project.build.directory}/jte</targetDirectory>
+            <contentType>Plain</contentType>
+            <trimControlStructures>true</trimControlStructures>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>generate-sources</phase>
+              <goals><goal>generate</goal></goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -332,10 +382,11 @@
         <configuration>
           <skipTests>${surefire.skip}</skipTests>
           <forkCount>2</forkCount>
+          <workingDirectory>${tests.directory}</workingDirectory>
           <!-- The tests end before the optimizing compiler would pay. The property is that of ProxyLogin.allowForHttps. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
           <systemPropertyVariables>
-            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
@@ -536,6 +587,7 @@
                   <excludedGroups>io\.groundwork</excludedGroups>
                   <outputDirectory>${project.build.directory}/bundled</outputDirectory>
                   <force>true</force>
+                  <acceptPomPackaging>true</acceptPomPackaging>
                 </configuration>
               </execution>
             </executions>

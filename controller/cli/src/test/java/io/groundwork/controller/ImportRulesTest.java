@@ -1,0 +1,151 @@
+package io.groundwork.controller;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import io.groundwork.controller.engine.SessionPool;
+import io.groundwork.controller.engine.apply.PhaseScheduler;
+import io.groundwork.controller.engine.apply.StageRunner;
+import java.io.PrintStream;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Enforces which packages may depend on which others, where the borders of modules do not. */
+class ImportRulesTest {
+  private static final DescribedPredicate<JavaClass> PRODUCT =
+      resideInAPackage("io.groundwork.controller.component.(*)..")
+          .and(resideOutsideOfPackage("io.groundwork.controller.component.shared.."));
+
+  private static JavaClasses classes;
+
+  @BeforeAll
+  static void load() {
+    classes =
+        new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            .importPackages("io.groundwork");
+  }
+
+  private static void assertRule(ArchRule rule) {
+    rule.check(classes);
+  }
+
+  @Test
+  void packagesHaveNoCircularDependencies() {
+    assertRule(slices().matching("io.groundwork.controller.(*)..").should().beFreeOfCycles());
+    assertRule(slices().matching("io.groundwork.inventory.(*)..").should().beFreeOfCycles());
+    assertRule(slices().matching("io.groundwork.controller.(**)").should().beFreeOfCycles());
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.agent.resource.*")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.groundwork.agent.resource"));
+  }
+
+  @Test
+  void theEngineUsesNoSpecificComponent() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.controller.engine..")
+            .should()
+            .dependOnClassesThat(PRODUCT)
+            .allowEmptyShould(false));
+  }
+
+  @Test
+  void onlyCheckAndVerifyPickTheirChecks() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.controller.command..")
+            .and()
+            .haveNameNotMatching(".*[.](Check|Verify)Command")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                ".*[.](ComponentChecks|DownloadChecks|ReviewCheck|TakeoverChecks|GatherConditions)"));
+  }
+
+  @Test
+  void onlyTheReviewAllowsChanges() {
+    assertRule(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("ChangeReview")
+            .should()
+            .callMethod(SessionPool.class, "allowChanges")
+            .orShould()
+            .callMethod(SessionPool.class, "allowChangesDuring", Supplier.class));
+  }
+
+  @Test
+  void installAndPlanKnowNoProduct() {
+    assertRule(
+        noClasses()
+            .that()
+            .haveNameMatching(".*[.](InstallCommand|InstallChange|PlanCommand)([$].*)?")
+            .should()
+            .dependOnClassesThat(resideInAPackage("io.groundwork.agent..").or(PRODUCT))
+            .allowEmptyShould(false));
+  }
+
+  @Test
+  void onlyTheStageRunnerAppliesAPlan() {
+    assertRule(
+        noClasses()
+            .that()
+            .doNotBelongToAnyOf(StageRunner.class, PhaseScheduler.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(PhaseScheduler.class));
+  }
+
+  @Test
+  void onlyTheSshPackageUsesTheSshLibrary() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage("io.groundwork.controller.ssh..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("net.schmizz..", "com.hierynomus.."));
+  }
+
+  @Test
+  void onlyTheReportWritesToStandardOutput() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAPackage("io.groundwork.controller..")
+            .and()
+            .resideOutsideOfPackage("io.groundwork.controller.report..")
+            .should()
+            .accessField(System.class, "out"));
+  }
+
+  @Test
+  void engineAndComponentsReportEventsInsteadOfPrinting() {
+    assertRule(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                "io.groundwork.controller.engine..", "io.groundwork.controller.component..")
+            .should()
+            .dependOnClassesThat(
+                DescribedPredicate.describe(
+                    "are print streams", (JavaClass c) -> c.isEquivalentTo(PrintStream.class))));
+  }
+}
