@@ -132,11 +132,12 @@ final class DataReview {
     return gone.kind() == Kind.MEMBER
         && members.stream()
             .filter(RunContext::isError)
-            .anyMatch(
-                each ->
-                    each.host() == null
-                        ? each.seen().contains(gone.host())
-                        : each.host().equals(gone.host()));
+            .anyMatch(each -> gone.host().equals(each.host()) || names(each.seen(), gone.host()));
+  }
+
+  /** A finding about several members lists them, whichever host it belongs to. */
+  private static boolean names(String text, String host) {
+    return List.of(text.split("[\\s,;:()]+", -1)).contains(host);
   }
 
   /**
