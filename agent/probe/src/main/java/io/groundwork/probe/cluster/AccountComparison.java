@@ -22,7 +22,7 @@ import org.apache.kafka.common.resource.PatternType;
  * Decides which users and ACLs an install creates, removes and keeps.
  *
  * <p>What the inventory lists is recorded, also if it existed before. What is recorded and no
- * longer listed is removed. What is neither belongs to somebody else, unless it is older than the
+ * longer listed is removed. What is neither is not from Groundwork, unless it is older than the
  * record: its user is marked then, for as long as it lasts.
  */
 final class AccountComparison {
@@ -52,7 +52,7 @@ final class AccountComparison {
             .collect(Collectors.toSet());
   }
 
-  /** A user whose password somebody else has set is taken over, and so is not new. */
+  /** A user whose password another tool has set is taken over, and so is not new. */
   private boolean isNew(String user) {
     if (!record.has(AccountRecord.BEGUN)) {
       return false;

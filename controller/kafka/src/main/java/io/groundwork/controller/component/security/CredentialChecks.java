@@ -118,7 +118,7 @@ final class CredentialChecks {
               if (set.contains(name) && installed.retired().contains(fingerprint)) {
                 refuse(
                     "the user " + name + " would get a password again that was retired",
-                    "whoever still has it could log in",
+                    "an old copy of it would be valid",
                     "Give security.users." + name + ".password its present value, or a new one.");
               }
             });
@@ -209,7 +209,7 @@ final class CredentialChecks {
           int inForce = Objects.requireNonNull(listed.remove(name)) + step;
           refuse(
               name + " has the password of renewal " + inForce + ", and would get an earlier one",
-              "whoever still has that could log in again",
+              "an old copy of that would be valid again",
               "Set "
                   + (credentials.isOfComponent(name)
                       ? "components.security.renewal"
