@@ -19,6 +19,8 @@ build() {
   lab_is_ours=yes
   lab up 3
   lab down
+  mkdir -p "$work/cache/groundwork"
+  ln -s "${XDG_CACHE_HOME:-/var/cache}/groundwork/lab" "$work/cache/groundwork/lab"
   XDG_CACHE_HOME=$work/cache timed clone_and_demo "$clone"
   demo=$millis
   lab down

@@ -111,6 +111,8 @@ final class RuntimeImage {
   private static void link(RuntimeJdk jdk, Path home) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(jdk.home().resolve("bin/jlink").toString());
+    // It ends before the optimizing compiler would pay.
+    command.add("-J-XX:TieredStopAtLevel=1");
     if (Files.isDirectory(jdk.home().resolve("jmods"))) {
       command.addAll(List.of("--module-path", jdk.home().resolve("jmods").toString()));
     }
