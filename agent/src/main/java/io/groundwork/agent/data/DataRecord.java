@@ -81,8 +81,13 @@ public record DataRecord(List<RecordedDirectory> entries) {
         || entry(directory.path()).flatMap(entry -> entry.difference(now)).isPresent()) {
       return this;
     }
-    List<RecordedDirectory> all = new ArrayList<>(without(List.of(directory.path())).entries());
-    all.add(RecordedDirectory.of(component, directory, now));
+    return with(List.of(RecordedDirectory.of(component, directory, now)));
+  }
+
+  /** Returns the record with these entries in place of those of the same paths. */
+  public DataRecord with(List<RecordedDirectory> others) {
+    List<RecordedDirectory> all = new ArrayList<>(others);
+    all.addAll(without(others.stream().map(RecordedDirectory::path).toList()).entries());
     return new DataRecord(all);
   }
 

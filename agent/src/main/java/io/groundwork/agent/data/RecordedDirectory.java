@@ -31,7 +31,7 @@ public record RecordedDirectory(
 
   /** What must be found on the file system. */
   public enum Expected {
-    /** Nothing: the inventory accepts that a reboot empties it. */
+    /** Nothing: a reboot empties it, or its service was uninstalled. */
     NOTHING,
     DIRECTORY,
     /** The directory with any files; or, if it is empty, not one that was created again. */
@@ -44,6 +44,12 @@ public record RecordedDirectory(
     Expected expected = expected(directory.kind(), now);
     long inode = expected == Expected.SAME_DIRECTORY ? now.inode() : 0;
     return new RecordedDirectory(component, directory, true, now.fileSystem(), expected, inode);
+  }
+
+  /** Returns the entry of a directory that must have files once its disk is mounted. */
+  public static RecordedDirectory awaited(
+      String component, DataDirectory directory, FileSystemId disk) {
+    return of(component, directory, new DirectoryState(disk, Content.FILLED, 0));
   }
 
   private static Expected expected(Kind kind, DirectoryState now) {
@@ -66,6 +72,20 @@ public record RecordedDirectory(
   /** Checks whether it was recorded before its service had stored anything. */
   public boolean awaitsFiles() {
     return directory.kind().staysFilled() && expected == Expected.DIRECTORY;
+  }
+
+  /** Checks whether its file system can be unmounted, and come back with the data. */
+  public boolean isOnSeparateDisk() {
+    return !isInMemory() && !fileSystem.mountPoint().equals("/");
+  }
+
+  public boolean isInMemory() {
+    return IN_MEMORY.contains(fileSystem.type());
+  }
+
+  /** Returns an entry that is out of use, and asks only for the same file system. */
+  public RecordedDirectory onlyFileSystem() {
+    return new RecordedDirectory(component, directory, false, fileSystem, Expected.NOTHING, 0);
   }
 
   RecordedDirectory unused() {

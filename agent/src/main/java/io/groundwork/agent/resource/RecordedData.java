@@ -25,8 +25,13 @@ import java.util.Objects;
  * @param declared directories that are recorded as they are now, if they exist and do not differ
  * @param unused paths that have gone out of use
  * @param forgotten paths whose entries are deleted
+ * @param expected entries that are stored as given, whatever is at their paths now
  */
-public record RecordedData(List<Declared> declared, List<String> unused, List<String> forgotten)
+public record RecordedData(
+    List<Declared> declared,
+    List<String> unused,
+    List<String> forgotten,
+    List<RecordedDirectory> expected)
     implements Resource {
 
   /** A directory with the component that declares it. */
@@ -36,6 +41,11 @@ public record RecordedData(List<Declared> declared, List<String> unused, List<St
     declared = List.copyOf(declared);
     unused = List.copyOf(unused);
     forgotten = List.copyOf(forgotten);
+    expected = List.copyOf(expected);
+  }
+
+  public RecordedData(List<Declared> declared, List<String> unused, List<String> forgotten) {
+    this(declared, unused, forgotten, List.of());
   }
 
   /**
@@ -60,7 +70,7 @@ public record RecordedData(List<Declared> declared, List<String> unused, List<St
    * @param states of the declared directories, by path
    */
   public DataRecord appliedTo(DataRecord present, Map<String, DirectoryState> states) {
-    DataRecord record = present.without(forgotten).withUnused(unused);
+    DataRecord record = present.without(forgotten).withUnused(unused).with(expected);
     for (Declared each : declared) {
       DirectoryState now = Objects.requireNonNull(states.get(each.directory().path()));
       record = record.with(each.component(), each.directory(), now);

@@ -102,6 +102,17 @@ class InstalledHostsTest {
   }
 
   @Test
+  void anInstallThatStopsForgetsNoHost() {
+    hosts.recordHosts("a", "b", "c", "d");
+    hosts.node("a").stuck.add("file /etc/notes");
+
+    hosts.run(ChangingCommand.INSTALL);
+
+    assertThat(hosts.run.exit()).isEqualTo(3);
+    assertThat(names("b")).contains("d");
+  }
+
+  @Test
   void anInstallRecordsNoEditThatItLeavesOut() {
     hosts.run(ChangingCommand.INSTALL);
     hosts.keeper.dataDirectories.set(0, "/new");

@@ -16,6 +16,8 @@ import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Finding;
@@ -24,6 +26,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.history.RunLogs;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -349,5 +352,64 @@ class MissingDataTest {
     scenario.run(ChangingCommand.RESET);
     assertThat(scenario.errors()).isEmpty();
     assertThat(recordChanges().get(0).forgotten()).containsExactly(PATH);
+  }
+
+  @Test
+  void aReinstalledHostLooksForItsExportOnTheDiskThatTheRunMounts() {
+    setRecord(DataRecord.NONE.text());
+    InstalledHost before =
+        new InstalledHost(
+            "c",
+            "c.test",
+            List.of("keeper"),
+            Map.of("keeper.directories", List.of(PATH), "keeper.machine", List.of("former")));
+    scenario
+        .node("a")
+        .facts
+        .file(InstalledHosts.EVIDENCE, new InstalledHosts(1, List.of(before)).file().content());
+
+    mountInTheRun("one");
+
+    assertThat(scenario.errors()).isEmpty();
+    var entry =
+        recordChanges().get(0).appliedTo(DataRecord.NONE, Map.of()).entry(PATH).orElseThrow();
+    assertThat(Content.values())
+        .filteredOn(content -> entry.difference(new DirectoryState(DISK, content, 7)).isEmpty())
+        .containsExactly(Content.FILLED);
+  }
+
+  private void resetAMember() {
+    record(Kind.MEMBER);
+    scenario.run(ChangingCommand.RESET);
+    setRecord(recordChanges().get(0).appliedTo(DataRecord.NONE, Map.of()).text());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RESET", "INSTALL"})
+  void theDiskOfAMemberIsStillMissedAfterAPlainReset(ChangingCommand command) {
+    resetAMember();
+    now(SYSTEM, Content.MISSING);
+    scenario.deletesData = true;
+
+    scenario.run(command);
+
+    assertThat(scenario.errors())
+        .singleElement()
+        .asString()
+        .contains("Mount the disk", "--lose " + NAME);
+  }
+
+  @Test
+  void afterAPlainResetAMembersFilesMayBeDeletedByHand() {
+    resetAMember();
+    now(DISK, Content.MISSING);
+
+    install();
+
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(recordChanges())
+        .last()
+        .extracting(RecordedData::declared)
+        .isEqualTo(List.of(declared()));
   }
 }

@@ -98,7 +98,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
                   + name()
                   + ". "
               : "")
-          + (kind() == Kind.MEMBER
+          + (kind() == Kind.MEMBER && (recorded == null || recorded.isInUse())
               ? "If the data is lost, stop "
                   + declared.directory().unit()
                   + " there, and run: groundwork rebuild --host "

@@ -188,7 +188,7 @@ public final class ChangeReview {
     }
     context.cancellation().throwIfCancelled();
     context.sessionPool().allowChanges();
-    records().begin(change, history, dataReview.accepted());
+    records().begin(change, history, dataReview);
   }
 
   /** Lets the hosts forget data directories whose loss the command has had accepted. */
@@ -196,7 +196,7 @@ public final class ChangeReview {
     records().forgetData(lost);
   }
 
-  /** Records the data directories that the change has created, once it has been carried out. */
+  /** Records the data directories and hosts that a change has left, once it is carried out. */
   public void recordData() {
     records().recordData();
   }

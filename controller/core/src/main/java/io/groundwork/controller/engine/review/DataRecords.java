@@ -38,12 +38,8 @@ final class DataRecords {
     this.context = context;
   }
 
-  /**
-   * Records the directories of the selected components, before a plan is applied.
-   *
-   * @param overridden directories whose entries are replaced
-   */
-  Map<String, Resource> begin(ClusterPlan plan, List<GoneDirectory> overridden) {
+  /** Records the directories of the selected components, before a plan is applied. */
+  Map<String, Resource> begin(ClusterPlan plan, DataReview review) {
     MissingData missing = new MissingData(context, plan.planContext());
     Map<String, Resource> changes = new TreeMap<>();
     for (Host host : missing.reached()) {
@@ -57,7 +53,7 @@ final class DataRecords {
               .filter(each -> data.state(each.directory().path()).isPresent())
               .toList();
       List<String> paths = declared.stream().map(each -> each.directory().path()).toList();
-      List<String> forgotten = new ArrayList<>(pathsOn(host.name(), overridden));
+      List<String> forgotten = new ArrayList<>(pathsOn(host.name(), review.accepted()));
       // A new disk over an empty directory hides nothing.
       forgotten.addAll(
           paths(data, each -> awaitsDisk(plan, host, each.path()) && isStillEmpty(each, data)));
@@ -68,7 +64,10 @@ final class DataRecords {
                   .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
                   .toList(),
               paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
-              forgotten);
+              forgotten,
+              review.awaitedOn(host.name()).stream()
+                  .filter(each -> isSelected(each.component()))
+                  .toList());
       DataRecord after = change.appliedTo(data.record(), states(declared, data));
       if (!after.equals(data.record()) || data.isGuardOutdated()) {
         changes.put(host.name(), change);
@@ -110,10 +109,25 @@ final class DataRecords {
                   removal.components().contains(each.component())
                       && (each.isInUse() || !keepsData));
       if (!paths.isEmpty()) {
-        changes.put(host, new RecordedData(List.of(), paths, keepsData ? List.of() : paths));
+        changes.put(
+            host,
+            keepsData
+                ? new RecordedData(List.of(), paths, List.of(), membersDisks(data, paths))
+                : new RecordedData(List.of(), paths, paths));
       }
     }
     return changes;
+  }
+
+  /** A former member's files may be deleted by hand, but must not hide on an unmounted disk. */
+  private static List<RecordedDirectory> membersDisks(HostData data, List<String> paths) {
+    return data.record().entries().stream()
+        .filter(
+            each ->
+                paths.contains(each.path()) && each.directory().kind() == DataDirectory.Kind.MEMBER)
+        .filter(RecordedDirectory::isOnSeparateDisk)
+        .map(RecordedDirectory::onlyFileSystem)
+        .toList();
   }
 
   /**
@@ -124,7 +138,7 @@ final class DataRecords {
     Facts facts = data.facts();
     return facts.pendingTakeover(directory.unit()) == null
         && (!directory.kind().staysFilled()
-            || data.record().entry(directory.path()).isPresent()
+            || data.record().entry(directory.path()).filter(RecordedDirectory::isInUse).isPresent()
             || facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit())));
   }
 
@@ -151,7 +165,10 @@ final class DataRecords {
     return record
         .entry(path)
         .filter(
-            entry -> !entry.awaitsFiles() && data.state(path).flatMap(entry::difference).isEmpty())
+            entry ->
+                entry.isInUse()
+                    && !entry.awaitsFiles()
+                    && data.state(path).flatMap(entry::difference).isEmpty())
         .isPresent();
   }
 

@@ -2,7 +2,6 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.RecordedDirectory;
-import io.groundwork.agent.data.RecordedDirectory.Expected;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
@@ -21,7 +20,10 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +37,7 @@ final class DataReview {
   private final RunContext context;
   private final DataDecisions decisions;
   private final List<GoneDirectory> accepted = new ArrayList<>();
+  private final Map<GoneDirectory, FileSystemId> awaited = new LinkedHashMap<>();
 
   DataReview(RunContext context, DataDecisions decisions) {
     this.context = context;
@@ -52,6 +55,7 @@ final class DataReview {
     requireDeclared("--lose", decisions.lost(), missing);
     requireDeclared("--moved", decisions.moved(), missing);
     accepted.clear();
+    awaited.clear();
     List<Finding> findings = new ArrayList<>(members);
     List<GoneDirectory> refused = new ArrayList<>();
     for (GoneDirectory gone : missing.all()) {
@@ -66,8 +70,9 @@ final class DataReview {
       } else if (decisions.moved().contains(gone.name()) && gone.mayBeEmptyCopy()) {
         findings.add(accept(gone, "it counts as the copy of an empty directory", "--moved"));
         losses.add(gone.name() + " is empty; any files that it had are given up.");
-      } else if (!isMountedBy(plan, gone)) {
-        refused.add(gone);
+      } else {
+        mountedBy(plan, gone)
+            .ifPresentOrElse(disk -> awaited.put(gone, disk), () -> refused.add(gone));
       }
     }
     findings.addAll(missing.findings(refused));
@@ -92,7 +97,7 @@ final class DataReview {
   private Optional<Finding> notDeleted(GoneDirectory gone) {
     RecordedDirectory recorded = gone.recorded();
     if (recorded == null
-        || recorded.expected() == Expected.NOTHING
+        || recorded.isInMemory()
         || recorded.fileSystem().isSame(gone.now().fileSystem())) {
       return Optional.empty();
     }
@@ -122,6 +127,22 @@ final class DataReview {
     return List.copyOf(accepted);
   }
 
+  /**
+   * Returns the entries that a host lacks to compare its directories once their disks are mounted.
+   */
+  List<RecordedDirectory> awaitedOn(String host) {
+    List<RecordedDirectory> entries = new ArrayList<>();
+    awaited.forEach(
+        (gone, disk) -> {
+          if (gone.host().equals(host) && gone.recorded() == null) {
+            entries.add(
+                RecordedDirectory.awaited(
+                    gone.declared().component(), gone.declared().directory(), disk));
+          }
+        });
+    return entries;
+  }
+
   private Finding accept(GoneDirectory gone, String result, String option) {
     accepted.add(gone);
     String action = "No action needed: " + option + " names it.";
@@ -141,43 +162,41 @@ final class DataReview {
   }
 
   /**
-   * Checks whether the plan mounts the recorded disk. The node then compares the directory again.
+   * Returns the directory's disk if the plan mounts it. The node then compares the directory again.
    */
-  private static boolean isMountedBy(ClusterPlan plan, GoneDirectory gone) {
+  private static Optional<FileSystemId> mountedBy(ClusterPlan plan, GoneDirectory gone) {
     Facts facts = Objects.requireNonNull(plan.planContext().facts().get(gone.host()));
-    for (ClusterPlan.Item item : plan.items(gone.host())) {
-      if (item.hasDrift()
-          && mounted(item.resource(), facts).filter(disk -> holds(disk, gone)).isPresent()) {
-        return true;
-      }
-    }
-    return false;
+    return plan.items(gone.host()).stream()
+        .filter(ClusterPlan.Item::hasDrift)
+        .flatMap(item -> mounted(item.resource(), facts).stream())
+        .filter(disk -> holds(disk, gone))
+        .max(Comparator.comparingInt(disk -> disk.mountPoint().length()));
   }
 
-  private static boolean holds(MountedDisk disk, GoneDirectory gone) {
+  private static boolean holds(FileSystemId disk, GoneDirectory gone) {
+    if (disk.isSame(gone.now().fileSystem())) {
+      return false;
+    }
     RecordedDirectory recorded = gone.recorded();
-    if (recorded == null) {
-      return PathFileSystem.isWithin(gone.path(), disk.path());
-    }
-    FileSystemId before = recorded.fileSystem();
-    return !before.isSame(gone.now().fileSystem())
-        && before.isSame(new FileSystemId(disk.path(), before.type(), disk.uuid()));
+    return recorded == null
+        ? PathFileSystem.isWithin(gone.path(), disk.mountPoint())
+        : recorded
+            .fileSystem()
+            .isSame(new FileSystemId(disk.mountPoint(), recorded.fileSystem().type(), disk.uuid()));
   }
-
-  private record MountedDisk(String path, String uuid) {}
 
   /** Returns the existing file system that a resource mounts; none for a blank disk. */
-  private static Optional<MountedDisk> mounted(Resource resource, Facts facts) {
+  private static Optional<FileSystemId> mounted(Resource resource, Facts facts) {
     if (resource instanceof DataDisk disk) {
       return Optional.ofNullable(facts.files().get(disk.device()))
           .filter(device -> BlockDevice.parse(device.content()).uuid().equals(disk.uuid()))
-          .map(device -> new MountedDisk(disk.path(), disk.uuid()));
+          .map(device -> new FileSystemId(disk.path(), "xfs", disk.uuid()));
     }
     return resource instanceof ExistingDisk disk
         ? facts.diskContents().stream()
             .filter(disk::isNamed)
             .findFirst()
-            .map(content -> new MountedDisk(disk.path(), content.uuid()))
+            .map(content -> new FileSystemId(disk.path(), content.type(), content.uuid()))
         : Optional.empty();
   }
 

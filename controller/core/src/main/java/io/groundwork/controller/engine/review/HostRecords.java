@@ -30,6 +30,7 @@ final class HostRecords {
   private final Map<String, @Nullable InstalledHosts> copies = new HashMap<>();
 
   private InstalledHosts record;
+  private Set<String> planned = Set.of();
 
   /**
    * @param facts of all hosts that were reached
@@ -44,15 +45,14 @@ final class HostRecords {
   }
 
   /**
-   * Returns the files that record a plan before it is applied, by host. Only a complete install
-   * forgets the hosts that the inventory lacks: its review has found that no cluster needs them.
+   * Returns the files that record a plan before it is applied, by host.
    *
    * @param target stays as it is recorded until its removal is complete
    */
   Map<String, Resource> installing(ClusterPlan plan, Target target) {
     Set<String> leaving = command == ChangingCommand.REMOVE_HOST ? target.hosts() : Set.of();
     PlanContext hosts = plan.planContext();
-    Set<String> planned = plan.itemsByHost().keySet();
+    planned = plan.itemsByHost().keySet();
     InstalledHosts next = record;
     for (Host host : hosts.inventory().hosts().values()) {
       boolean isPlanned = planned.contains(host.name());
@@ -68,11 +68,24 @@ final class HostRecords {
                 inventory, host, isPlanned ? old.with(listed, context.selectedComponents()) : old);
       }
     }
-    if (command == ChangingCommand.INSTALL && isComplete()) {
-      List<InstalledHost> listed = new ArrayList<>(next.hosts());
-      listed.removeAll(next.unlisted(inventory));
-      next = new InstalledHosts(next.serial(), listed);
+    return onPlannedHosts(next);
+  }
+
+  /**
+   * Returns the files with which a complete install forgets the hosts that the inventory lacks.
+   * Only its end proves that no cluster needs them, since a stopped cluster cannot be asked before.
+   */
+  Map<String, Resource> installed() {
+    if (command != ChangingCommand.INSTALL || !isComplete()) {
+      return Map.of();
     }
+    List<InstalledHost> listed = new ArrayList<>(record.hosts());
+    return listed.removeAll(record.unlisted(inventory))
+        ? onPlannedHosts(new InstalledHosts(record.serial(), listed))
+        : Map.of();
+  }
+
+  private Map<String, Resource> onPlannedHosts(InstalledHosts next) {
     advance(next);
     Map<String, Resource> files = new TreeMap<>();
     planned.forEach(host -> put(files, host, record));

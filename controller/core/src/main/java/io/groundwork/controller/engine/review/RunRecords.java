@@ -16,12 +16,8 @@ record RunRecords(
     DataRecords data,
     HostRecords hosts) {
 
-  /**
-   * Records a change that is about to begin.
-   *
-   * @param accepted the data directories whose loss the user has accepted
-   */
-  void begin(IntendedChange change, OlderInventory history, List<GoneDirectory> accepted) {
+  /** Records a change that is about to begin. */
+  void begin(IntendedChange change, OlderInventory history, DataReview review) {
     if (command == ChangingCommand.HAND_BACK && change.removal() != null) {
       // The former installation may use the same unit, with other directories.
       cluster.apply(List.of(data.release(change.removal(), false)));
@@ -30,7 +26,7 @@ record RunRecords(
       List<Map<String, Resource>> further =
           new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
       further.add(history.records(change.plan()));
-      further.add(data.begin(change.plan(), accepted));
+      further.add(data.begin(change.plan(), review));
       further.add(hosts.installing(change.plan(), target));
       cluster.write(change.plan(), further);
     }
@@ -41,7 +37,7 @@ record RunRecords(
   }
 
   void recordData() {
-    cluster.apply(List.of(data.pending()));
+    cluster.apply(List.of(data.pending(), hosts.installed()));
   }
 
   /** Records a removal that has been carried out. */
