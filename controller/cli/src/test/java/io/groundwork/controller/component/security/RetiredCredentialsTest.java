@@ -472,6 +472,23 @@ class RetiredCredentialsTest {
   }
 
   @Test
+  void aRebuildWithoutAServingBrokerBringsNoDeletedUserBack() {
+    install(SECURITY + "/users", "{ann: {}, bob: {}}");
+    install(SECURITY + "/users", "{ann: {}}");
+    cluster
+        .hosts
+        .planContext()
+        .facts()
+        .keySet()
+        .forEach(host -> cluster.hosts.facts(host).withoutListeners());
+
+    cluster.leavesAccounts = true;
+    install(SECURITY + "/users", "{ann: {}, bob: {}}");
+
+    assertThat(cluster.kafka).containsKey("ann").doesNotContainKey("bob");
+  }
+
+  @Test
   void removeStillRenewsWhatAWorkerHeldAndOnlyThat() {
     cluster.install();
     Map<String, String> before = Map.copyOf(cluster.kafka);

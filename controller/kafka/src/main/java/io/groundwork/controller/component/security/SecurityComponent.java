@@ -111,7 +111,7 @@ public final class SecurityComponent implements Component, RecordKeeper {
             .evidence(List.of(CredentialRecord.EVIDENCE))
             .fixes(List.of(CertificateExpiry.RENEWED, ClusterKeys.CHECK));
     if (host.has(BROKER)) {
-      requirements.evidence(List.of(AcceptedUsers.EVIDENCE));
+      requirements.evidence(List.of(AcceptedUsers.EVIDENCE, CompanyUsers.EVIDENCE));
     }
     for (String service : EncryptedServices.of(host)) {
       HostIdentity identity = new HostIdentity(service);
@@ -187,8 +187,9 @@ public final class SecurityComponent implements Component, RecordKeeper {
   public void checkPlan(
       PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries, Findings findings) {
     if (SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
-      new CredentialChecks(planContext, findings)
-          .checkPlan(new CredentialChange(planContext, plan, nodeQueries));
+      CredentialChange change = new CredentialChange(planContext, plan, nodeQueries);
+      new CredentialChecks(planContext, findings).checkPlan(change);
+      CompanyUsers.check(planContext, plan, change).ifPresent(findings::add);
     }
   }
 

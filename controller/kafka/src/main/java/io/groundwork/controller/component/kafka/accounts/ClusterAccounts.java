@@ -66,7 +66,7 @@ public final class ClusterAccounts {
   /**
    * Returns the same phases for a command other than install: they delete no user and no ACL, and
    * change no user's password. Services get their accounts, because their files follow the
-   * inventory. Users do only if no broker serves, so that the cluster may have lost them.
+   * inventory. Users get nothing, because an older file would bring back what was revoked.
    */
   public static List<Phase> leaveToInstall(PlanContext planContext, List<Phase> phases) {
     return phases.stream()
@@ -82,10 +82,6 @@ public final class ClusterAccounts {
 
   private static Phase onlyAdding(PlanContext planContext, Phase phase) {
     Set<String> services = ServiceAccounts.with(Map.of(), planContext.inventory()).keySet();
-    boolean mayBeLost =
-        Brokers.of(planContext).stream()
-            .flatMap(each -> each.reachable().stream())
-            .noneMatch(each -> each.process().isListening());
     Map<String, List<Resource>> work = new TreeMap<>();
     phase
         .resourcesByHost()
@@ -93,7 +89,7 @@ public final class ClusterAccounts {
             (host, resources) -> {
               for (Resource each : resources) {
                 if (each instanceof KafkaAccounts all) {
-                  work.put(host, List.of(all.adding(user -> mayBeLost || services.contains(user))));
+                  work.put(host, List.of(all.adding(services::contains)));
                 }
               }
             });

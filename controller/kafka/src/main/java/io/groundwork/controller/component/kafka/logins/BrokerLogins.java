@@ -14,6 +14,7 @@ import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
+import io.groundwork.controller.component.security.CompanyUsers;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.UserSettings;
@@ -44,7 +45,7 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
 
   static final String KEYS_FILE = "/oauth-keys";
 
-  private static final String USERS = DIRECTORY + "/users.properties";
+  private static final String USERS = CompanyUsers.PATH;
   private static final String AUTHORITY = DIRECTORY + "/oauth-authority.pem";
   private static final String KEYTAB = DIRECTORY + "/kafka.keytab";
   private static final String REALM = DIRECTORY + "/krb5.conf";

@@ -4,26 +4,37 @@ import static io.groundwork.controller.component.kafka.logins.CompanyCluster.LIS
 import static io.groundwork.controller.component.kafka.logins.CompanyCluster.SECURITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaCertificate;
 import io.groundwork.agent.resource.KafkaQuotas;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
+import io.groundwork.controller.component.security.CompanyUsers;
 import io.groundwork.controller.component.security.EncryptionStage;
+import io.groundwork.controller.component.security.SecurityComponent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokerLoginsTest {
   @TempDir private Path folder;
@@ -154,5 +165,37 @@ class BrokerLoginsTest {
             "no file /etc/kafka/logins/kafka.keytab",
             "no file /opt/groundwork-login/0ld.jar")
         .doesNotContain("no file /etc/kafka/logins/users.properties");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "old, install, true, 0",
+    "old, install, false, 1",
+    "old, rebuild, true, 1",
+    "3f2a, rebuild, false, 0"
+  })
+  void onlyAnInstallOnServingBrokersChangesASubject(
+      String installed, String command, boolean serves, int refusals) throws IOException {
+    PlanContextBuilder cluster = company.running();
+    cluster.facts("node1").file(CompanyUsers.EVIDENCE, "oauth.orders=" + installed);
+    KafkaAccounts accounts = cluster.resource(KafkaAccounts.class, "kafka", "node1");
+    List<Planned> plan =
+        Stream.of(
+                cluster.file(CompanyUsers.PATH, "kafka", "node1"),
+                command.equals("install") ? accounts : accounts.adding(user -> false))
+            .map(each -> new Planned("node1", "kafka", each, Drift.NONE))
+            .toList();
+    Answer answer =
+        serves
+            ? new ClusterAnswer.Accounts(Map.of())
+            : new Answer.Failure("no broker answers", false);
+    Findings findings = new Findings();
+
+    new SecurityComponent()
+        .checkPlan(cluster.planContext(), plan, (host, query) -> answer, findings);
+
+    assertThat(findings.all())
+        .hasSize(refusals)
+        .allMatch(each -> each.seen().startsWith("the subject of orders changes"));
   }
 }
