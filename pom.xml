@@ -22,6 +22,7 @@
     <module>controller/cli</module>
     <module>controller</module>
     <module>controller/lab</module>
+    <module>controller/explorer</module>
   </modules>
 
   <properties>

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Properties;
 
 /** Reads what {@code groundwork client} wrote for a Java client. */
-final class ClientSettings {
+public final class ClientSettings {
   private ClientSettings() {}
 
-  static Map<String, Object> read(Path folder) throws IOException {
+  public static Map<String, Object> read(Path folder) throws IOException {
     Properties properties = new Properties();
     try (Reader reader = Files.newBufferedReader(folder.resolve("client.properties"))) {
       properties.load(reader);

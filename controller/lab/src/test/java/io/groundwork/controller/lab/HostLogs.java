@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * Saves the logs of a lab's hosts outside the lab, so that failures can be analyzed after the lab
  * is removed.
  */
-final class HostLogs {
+public final class HostLogs {
   private static final String READ =
       """
       journalctl -q -o short-precise --no-pager -u zookeeper -u 'kafka*' -u containerd -u kubelet || true
@@ -24,7 +24,7 @@ final class HostLogs {
    * Copies the logs of all hosts to a directory with this name and prints its path. Does nothing if
    * the lab has no hosts.
    */
-  static void save(Lab lab, String name) {
+  public static void save(Lab lab, String name) {
     if (!Files.isDirectory(lab.directory())) {
       return;
     }

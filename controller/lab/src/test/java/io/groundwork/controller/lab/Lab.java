@@ -47,12 +47,12 @@ public final class Lab implements AutoCloseable {
    * Returns a lab that is not started yet. Its name ends in this process's id, so no other test run
    * on this machine uses it.
    */
-  static Lab ofThisRun(String beginning) {
+  public static Lab ofThisRun(String beginning) {
     return new Lab(beginning + ProcessHandle.current().pid());
   }
 
   /** Removes the labs of test runs that were killed. */
-  static void removeLeftovers() {
+  public static void removeLeftovers() {
     if (!Files.isDirectory(LabScript.labs())) {
       return;
     }
@@ -67,7 +67,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Replaces the lab's hosts by new ones, with these arguments for the lab script. */
-  Lab up(String... options) {
+  public Lab up(String... options) {
     close();
     addHosts(options);
     return this;
@@ -197,7 +197,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns a copy of the lab's inventory with Kafka 4 and its controllers. */
-  HostsYaml kafka4Inventory() {
+  public HostsYaml kafka4Inventory() {
     return HostsYaml.read(directory().resolve("hosts.yaml"));
   }
 
@@ -278,7 +278,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns the fingerprint of the host's SSH key, as read on the host's console. */
-  String sshFingerprint(String node) {
+  public String sshFingerprint(String node) {
     return asRoot(node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ", -1)[1];
   }
 
@@ -289,7 +289,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Runs the lab script for this lab. */
-  CommandOutput script(String... arguments) {
+  public CommandOutput script(String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(SOURCES.resolve("vagrant/nspawn/lab").toString());
     command.addAll(List.of("--name", name));
@@ -298,7 +298,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns the root of the source tree. The tests run there or in a module directly below it. */
-  static Path sources() {
+  public static Path sources() {
     Path here = Path.of("").toAbsolutePath();
     return Files.exists(here.resolve("vagrant")) ? here : here.resolveSibling(".").normalize();
   }

@@ -29,7 +29,7 @@ public final class RunningCommand {
   }
 
   /** Starts a command with additional environment variables and an empty standard input. */
-  static RunningCommand start(Map<String, String> environment, List<String> command) {
+  public static RunningCommand start(Map<String, String> environment, List<String> command) {
     try {
       Path out = Files.createTempFile("lab-", ".out");
       Path err = Files.createTempFile("lab-", ".err");

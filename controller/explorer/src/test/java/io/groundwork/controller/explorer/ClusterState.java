@@ -1,0 +1,98 @@
+package io.groundwork.controller.explorer;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What can be seen of a cluster without Groundwork, as lines of the form {@code SUBJECT = VALUE}. A
+ * subject begins with a host, or with {@code kafka}.
+ */
+record ClusterState(Set<String> lines) {
+  private static final Pattern PROCESS = Pattern.compile("(\\S+) process (\\S+) = .+");
+
+  /** What differs between any two installs, or keeps its first value by docs/settings.md. */
+  private static final Pattern OWN_HISTORY =
+      Pattern.compile(
+          String.join(
+              "|",
+              "^\\S+ (process|key) ",
+              "groundwork-record",
+              "password",
+              "groundwork.generation",
+              "/zoo.cfg.dynamic",
+              " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));
+
+  /** What a missing line of the inventory never deletes. */
+  private static final Pattern STAYS =
+      Pattern.compile("^kafka (topic|quota|acl User:connect-)|/etc/kafka-connect/secrets/");
+
+  private static final Pattern ROLE =
+      Pattern.compile("(node\\d) .*?[ /](kafka-controller|kafka-connect|kafka|zookeeper)[ /.].*");
+
+  ClusterState and(ClusterState other) {
+    return new ClusterState(
+        Stream.concat(lines.stream(), other.lines.stream()).collect(Collectors.toSet()));
+  }
+
+  ClusterState withoutProcesses() {
+    return filter(line -> !PROCESS.matcher(line).matches());
+  }
+
+  /** Returns the lines that went, with a minus, and those that came, with a plus. */
+  List<String> changesTo(ClusterState later) {
+    return Stream.concat(
+            notIn(later).map(line -> "- " + line), later.notIn(this).map(line -> "+ " + line))
+        .toList();
+  }
+
+  /** Returns the new processes of a later state that a plan has not announced. */
+  List<String> unannouncedStarts(ClusterState later, RunResult plan) {
+    return later
+        .notIn(this)
+        .map(PROCESS::matcher)
+        .filter(Matcher::matches)
+        .filter(process -> !plan.announcesStart(process.group(1), process.group(2)))
+        .map(process -> process.group(2) + " on " + process.group(1))
+        .toList();
+  }
+
+  /**
+   * Returns what this state lacks (minus) or has besides (plus) a fresh install of its inventory.
+   */
+  List<String> differencesFromFresh(ClusterState fresh, InventoryVersion inventory) {
+    Set<String> subjects =
+        fresh.lines.stream().map(ClusterState::subject).collect(Collectors.toSet());
+    Predicate<String> compared =
+        line ->
+            !OWN_HISTORY.matcher(line).find()
+                && isListed(line, inventory)
+                && (subjects.contains(subject(line)) || !STAYS.matcher(line).find());
+    return fresh.filter(compared).changesTo(filter(compared));
+  }
+
+  /** The files of a host or a role stay when it leaves the inventory. */
+  private static boolean isListed(String line, InventoryVersion inventory) {
+    Matcher role = ROLE.matcher(subject(line) + " ");
+    if (role.matches()) {
+      return inventory.hostsWith(role.group(2)).contains(role.group(1));
+    }
+    return line.startsWith("kafka ") || inventory.has("/hosts/" + line.split(" ", 2)[0]);
+  }
+
+  private static String subject(String line) {
+    return line.split(" = ", 2)[0];
+  }
+
+  private Stream<String> notIn(ClusterState other) {
+    return lines.stream().filter(line -> !other.lines.contains(line)).sorted();
+  }
+
+  private ClusterState filter(Predicate<String> kept) {
+    return new ClusterState(lines.stream().filter(kept).collect(Collectors.toSet()));
+  }
+}

@@ -1,0 +1,165 @@
+package io.groundwork.controller.explorer;
+
+import io.groundwork.controller.explorer.Violation.Check;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Runs generated sequences and stored ones. A failure ends only its own sequence. */
+final class Exploration {
+  private static final int STEPS = 12;
+
+  /** After this many sequences in a row without a step, a world is given up. */
+  private static final int FAILED_STARTS = 2;
+
+  /** Provides the clusters. */
+  interface Worlds {
+    ExploredCluster open(World world) throws IOException;
+
+    /** Saves the logs of the last sequence beside its file. */
+    void saveLogs(Path file) throws IOException;
+
+    /** Removes all hosts and snapshots. */
+    void discard();
+  }
+
+  private final Worlds worlds;
+  private final PrintStream out;
+
+  Exploration(Worlds worlds, PrintStream out) {
+    this.out = out;
+    this.worlds = worlds;
+  }
+
+  /** Searches while there is time, and returns the files of the failures. */
+  List<Path> search(List<World> chosen, long seed, Path directory, BooleanSupplier hasTime)
+      throws IOException, InterruptedException {
+    Coverage coverage = new Coverage(directory);
+    StepGenerator generator = new StepGenerator(seed, coverage);
+    List<World> left = new ArrayList<>(chosen);
+    Map<World, Integer> failedStarts = new HashMap<>();
+    List<Path> failures = new ArrayList<>();
+    while (hasTime.getAsBoolean() && !left.isEmpty()) {
+      World world = Collections.min(left, Comparator.comparingLong(coverage::stepsIn));
+      List<Step> steps = new ArrayList<>();
+      try {
+        Operator operator = begin(world);
+        failedStarts.remove(world);
+        while (steps.size() < STEPS && !operator.hasFailedOver() && hasTime.getAsBoolean()) {
+          String previous = Coverage.lastKind(steps);
+          Step step = generator.next(steps, operator.inventories());
+          steps.add(step);
+          takeAndCount(operator, step, world, previous, coverage);
+        }
+        operator.finish();
+        if (hasTime.getAsBoolean()) {
+          operator.compareWithFreshInstall();
+        }
+      } catch (IOException | RuntimeException | AssertionError e) {
+        failures.add(save(Violation.of(e), world, steps, directory));
+        if (steps.isEmpty()) {
+          worlds.discard();
+          if (failedStarts.merge(world, 1, Integer::sum) == FAILED_STARTS) {
+            left.remove(world);
+          }
+        }
+      }
+    }
+    out.print(coverage.summary());
+    return failures;
+  }
+
+  private void takeAndCount(
+      Operator operator, Step step, World world, String previous, Coverage coverage)
+      throws IOException, InterruptedException {
+    Instant began = Instant.now();
+    String outcome = "failure";
+    try {
+      outcome = take(operator, step);
+    } finally {
+      coverage.add(
+          new Coverage.Row(
+              world.name(),
+              previous,
+              step.kind(),
+              Duration.between(began, Instant.now()).toSeconds(),
+              outcome));
+      coverage.writeReport();
+    }
+  }
+
+  private Path save(Violation violation, World world, List<Step> steps, Path directory)
+      throws IOException {
+    Path file;
+    int number = 0;
+    do {
+      file =
+          directory.resolve(
+              "%s-%s-%d.yaml"
+                  .formatted(
+                      violation.check.name().toLowerCase(Locale.ROOT), world.name(), ++number));
+    } while (Files.exists(file));
+    new Sequence(world.name(), violation.check, steps).write(file, violation.getMessage());
+    out.printf("FAILED %s: %s%n%s%n", violation.check, file, violation.getMessage());
+    worlds.saveLogs(file);
+    return file;
+  }
+
+  /** Runs a stored sequence, and returns its failure. */
+  Optional<Violation> replay(Sequence sequence) {
+    try {
+      Operator operator = begin(World.named(sequence.world()));
+      for (Step step : sequence.steps()) {
+        if (!operator.hasFailedOver()) {
+          take(operator, step);
+        }
+      }
+      operator.finish();
+      if (sequence.check() == null || sequence.check() == Check.FRESH_INSTALL) {
+        operator.compareWithFreshInstall();
+      }
+      return Optional.empty();
+    } catch (IOException | RuntimeException | AssertionError e) {
+      Violation violation = Violation.of(e);
+      out.printf("FAILED %s: %s%n", violation.check, violation.getMessage());
+      return Optional.of(violation);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Writes each shorter sequence that fails the same check to the file, so Ctrl-C loses little. */
+  Sequence shorten(Sequence sequence, Violation violation, Path file) {
+    Sequence failing = new Sequence(sequence.world(), violation.check, sequence.steps());
+    failing.write(file, violation.getMessage());
+    return failing.shorten(
+        shorter -> {
+          Optional<Violation> same = replay(shorter).filter(each -> each.check == violation.check);
+          same.ifPresent(each -> shorter.write(file, each.getMessage()));
+          return same.isPresent();
+        });
+  }
+
+  private Operator begin(World world) throws IOException {
+    out.println("world " + world.name());
+    return new Operator(world, worlds.open(world));
+  }
+
+  private String take(Operator operator, Step step) throws IOException, InterruptedException {
+    out.println("  " + step);
+    return operator.take(step);
+  }
+}

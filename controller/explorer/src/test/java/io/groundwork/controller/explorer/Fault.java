@@ -1,0 +1,31 @@
+package io.groundwork.controller.explorer;
+
+/**
+ * What goes wrong in a step. Power, network and disks return when its command has ended.
+ *
+ * @param event the fault follows this many changes, gates and notes of the command; with 0 it
+ *     precedes the command
+ */
+record Fault(Type type, String host, int event) {
+  enum Type {
+    /** Groundwork gets SIGKILL. The host plays no part. */
+    KILL,
+    POWER,
+    NETWORK,
+    /** The host dies. If the command succeeds, a blank machine takes its place. */
+    LOSS,
+    /** The host gets an empty system and a new host key. */
+    WIPE,
+    /** The broker stops, and an empty directory takes the place of its first log directory. */
+    UNMOUNT,
+    /** The file system with the broker's configuration is full. */
+    FULL_DISK,
+    FILE_EDIT,
+    TOPIC_EDIT
+  }
+
+  /** Checks whether the host's replicas can be lost, so that all others must be in sync. */
+  boolean costsReplicas() {
+    return type == Type.LOSS || type == Type.WIPE || type == Type.UNMOUNT;
+  }
+}

@@ -1,0 +1,104 @@
+package io.groundwork.controller.explorer;
+
+import io.groundwork.controller.explorer.Violation.Check;
+import io.groundwork.controller.lab.Lab;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Causes faults on the lab's hosts, and repairs the hardware afterwards. */
+record LabFaults(Lab lab, Connections connections) {
+  private static final String UNMOUNT =
+      """
+      systemctl stop kafka
+      dir=$(sed -nE 's/^log.dirs=([^,]+).*/\\1/p' /etc/kafka/server.properties)
+      echo "$dir" >/root/mount-point
+      mv "$dir" /root/disk
+      mkdir "$dir"
+      """;
+
+  /** The disk stays away if the broker has new data in its place. */
+  private static final String MOUNT =
+      """
+      dir=$(cat /root/mount-point)
+      if [ -e "$dir/meta.properties" ]; then rm -r /root/disk; echo replaced; else rm -rf "$dir"; mv /root/disk "$dir"; fi
+      """;
+
+  private static final String FILL =
+      """
+      cp -a /etc/kafka /root/files
+      mount -t tmpfs -o size=1m tmpfs /etc/kafka
+      cp -aT /root/files /etc/kafka
+      rm -r /root/files
+      fallocate -l $(($(stat -f -c '%a * %S' /etc/kafka))) /etc/kafka/.filler
+      """;
+
+  private static final String FREE =
+      """
+      rm /etc/kafka/.filler
+      cp -a /etc/kafka /root/files
+      umount -l /etc/kafka
+      find /etc/kafka -mindepth 1 -delete
+      cp -aT /root/files /etc/kafka
+      rm -r /root/files
+      """;
+
+  /** An agent that has lost its run finishes its resource, and holds the lock until then. */
+  private static final String IS_IDLE =
+      """
+      ! grep -qs '/var/lib/groundwork/agen[t]' /proc/[0-9]*/cmdline && systemctl is-system-running | grep -qE 'running|degraded'
+      """;
+
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(7);
+
+  void cause(Fault fault) {
+    String host = fault.host();
+    switch (fault.type()) {
+      case KILL -> throw new IllegalArgumentException("KILL needs an event");
+      case POWER, LOSS -> lab.kill(host);
+      case NETWORK -> lab.disconnect(host);
+      case WIPE -> lab.script("reimage", host).expectExit(0);
+      case UNMOUNT -> lab.asRoot(host, UNMOUNT);
+      case FULL_DISK -> lab.asRoot(host, FILL);
+      case FILE_EDIT ->
+          lab.asRoot(host, "echo num.replica.fetchers=2 >>/etc/kafka/server.properties");
+      case TOPIC_EDIT -> {
+        try (KafkaView kafka = new KafkaView(connections.preferringTls())) {
+          kafka.setTopicProperty("orders", "retention.ms", "999999999");
+        }
+      }
+    }
+  }
+
+  void repair(Step step, RunResult result) throws InterruptedException {
+    String host = step.fault().host();
+    switch (step.fault().type()) {
+      case POWER -> lab.start(host);
+      case NETWORK -> lab.reconnect(host);
+      case LOSS -> {
+        lab.script(result.exit() == 0 ? "reimage" : "start", host).expectExit(0);
+        // This writes the present host keys to known_hosts.
+        lab.script("up").expectExit(0);
+      }
+      case UNMOUNT -> {
+        if (lab.asRoot(host, MOUNT).equals("replaced") && !step.runs("rebuild")) {
+          throw new Violation(Check.DATA, step.run() + " took an empty mount point for the data");
+        }
+      }
+      case FULL_DISK -> lab.asRoot(host, FREE);
+      case KILL, WIPE, FILE_EDIT, TOPIC_EDIT -> {}
+    }
+    awaitIdleHosts();
+  }
+
+  private void awaitIdleHosts() throws InterruptedException {
+    Instant deadline = Instant.now().plus(IDLE_TIMEOUT);
+    for (String host : LabCluster.HOSTS) {
+      while (lab.script("enter", host, "bash", "-c", IS_IDLE).exit() != 0) {
+        if (Instant.now().isAfter(deadline)) {
+          throw new Violation(Check.EXIT, host + " still runs an agent, or does not boot");
+        }
+        Thread.sleep(1000);
+      }
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.groundwork.controller.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.controller.explorer.Violation.Check;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OperatorTest {
+  private static final String CHANGED = "{event: resource, outcome: changed}";
+  private static final String NEW_HEAP = "edits: {kafka/heap: 1g}, run: install";
+
+  private final ScriptedCluster cluster = new ScriptedCluster();
+  private final Operator operator = new Operator(World.named("standby"), cluster);
+
+  private void take(String step) throws Exception {
+    operator.take(Yaml.parse("{kind: any, " + step + "}", Step.class));
+  }
+
+  private void fails(Check check, String step) {
+    assertThatThrownBy(
+            () -> {
+              take(step);
+              operator.finish();
+              operator.compareWithFreshInstall();
+            })
+        .isInstanceOfSatisfying(
+            Violation.class, violation -> assertThat(violation.check).isEqualTo(check));
+  }
+
+  @Test
+  void aSuccessIsFollowedByPlanVerifyAndTheClients() throws Exception {
+    take(NEW_HEAP);
+    assertThat(cluster.journal)
+        .containsExactly(
+            "plan with 1g", "install with 1g", "plan with 1g", "verify with 1g", "clients");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 137})
+  void anInternalErrorOrACrashFails(int exit) {
+    cluster.answer("install", exit);
+    fails(Check.EXIT, NEW_HEAP);
+  }
+
+  @Test
+  void driftAfterASuccessFails() {
+    cluster.answer("plan", 2);
+    fails(Check.CONVERGENCE, "run: restart");
+  }
+
+  @Test
+  void anEditThatIsNotInstalledIsNoDrift() throws Exception {
+    take("edits: {kafka/heap: 1g}");
+    take("run: rebalance");
+    assertThat(cluster.journal).containsExactly("rebalance with 1g");
+  }
+
+  @Test
+  void aChangeDuringARefusalFails() {
+    cluster.answer("install", 3);
+    cluster.effect = step -> cluster.hosts.add("node1 file /etc/kafka/new = 644");
+    fails(Check.REFUSAL, NEW_HEAP);
+  }
+
+  @Test
+  void onlyTheRestartsOfThePlanMayHappen() throws Exception {
+    String plan = "{event: changes, components: [{component: kafka, restarts: [node1]}]}";
+    cluster.answer("plan", 2, plan);
+    cluster.effect = step -> cluster.hosts.add("node1 process kafka = second");
+    take(NEW_HEAP);
+
+    cluster.answer("plan", 2, plan);
+    cluster.effect = step -> cluster.hosts.add("node1 process kafka-controller = second");
+    fails(Check.RESTARTS, NEW_HEAP);
+  }
+
+  @Test
+  void aStoppedClusterMustBeReadableOnlyAfterItsRecovery() throws Exception {
+    cluster.dataCheck =
+        () -> {
+          throw new KafkaException("no broker listens");
+        };
+    take("run: stop");
+    fails(Check.DATA, "run: install");
+  }
+
+  @Test
+  void theFormerInventoryIsAWayOut() throws Exception {
+    cluster.answer("install", 3, CHANGED);
+    cluster.answer("install", 3);
+    take(NEW_HEAP);
+    operator.finish();
+    assertThat(cluster.journal)
+        .containsSubsequence("install with 1g", "install with 1g", "install with 384m", "clients");
+  }
+
+  @Test
+  void adviceIsFollowedUnlessItGivesDataUp() throws Exception {
+    take("run: stop");
+    cluster.answer(
+        "install",
+        4,
+        "{event: failed, do: 'Run groundwork rebuild --host node2, or groundwork reset --delete-data prod.'}");
+    operator.finish();
+    assertThat(cluster.journal)
+        .containsSequence(
+            "install with 384m",
+            "rebuild --host node2 --host-key <host-key:node2> with 384m",
+            "install with 384m");
+  }
+
+  @Test
+  void aClusterWithoutAWayOutIsStuck() {
+    IntStream.range(0, 20).forEach(each -> cluster.answer("install", 3, CHANGED));
+    fails(Check.STUCK, NEW_HEAP);
+  }
+
+  @Test
+  void aHostIsWipedOnlyInAVerifiedCluster() throws Exception {
+    take("run: stop --limit node1");
+    take("fault: {type: WIPE, host: node2}, run: rebuild");
+    assertThat(cluster.journal).containsSubsequence("verify with 384m", "rebuild with 384m");
+  }
+
+  @Test
+  void aFailoverMustBringTheInstalledTopicsWhateverTheFileLists() throws Exception {
+    take("edits: {kafka-connect/mirrors/east/topics: [books]}, run: failover east");
+    assertThat(cluster.journal).endsWith("standby has [books, loans]");
+  }
+
+  @Test
+  void aFileThatAFreshInstallLacksFails() {
+    cluster.hosts.add("node1 file /etc/kafka/left-over = 644");
+    fails(Check.FRESH_INSTALL, NEW_HEAP);
+  }
+}

@@ -1,0 +1,99 @@
+package io.groundwork.controller.explorer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.groundwork.controller.explorer.Violation.Check;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The exit code and the events of one command.
+ *
+ * @param faulted whether a fault has struck
+ */
+record RunResult(String arguments, int exit, List<JsonNode> events, boolean faulted) {
+  static final int KILLED = 137;
+
+  /** Advice that gives nothing up, and needs no edit. */
+  private static final Pattern ADVICE =
+      Pattern.compile(
+          "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*)*)");
+
+  Stream<JsonNode> eventsOf(String kind) {
+    return events.stream().filter(event -> event.path("event").asText().equals(kind));
+  }
+
+  /** Returns this result, unless its exit code is one that no input may cause. */
+  RunResult requireRegularExit() {
+    if (!Set.of(0, 2, 3, 4, 5).contains(exit) && !(faulted && exit == KILLED)) {
+      throw new Violation(Check.EXIT, toString());
+    }
+    return this;
+  }
+
+  /** Checks whether the command has failed, and claims that it has not begun to change anything. */
+  boolean isRefusal() {
+    return (exit == 3 || exit == 5)
+        && eventsOf("resource")
+            .noneMatch(event -> event.path("outcome").asText().matches("changed|stuck"))
+        && eventsOf("note").noneMatch(event -> event.path("text").asText().startsWith("stage "));
+  }
+
+  boolean mentions(String words) {
+    return events.stream().anyMatch(event -> event.toString().contains(words));
+  }
+
+  /** Checks whether this plan says that a component starts or restarts on a host. */
+  boolean announcesStart(String host, String component) {
+    // A numbered stage announces its restarts in a sentence, without the hosts.
+    return eventsOf("note")
+            .anyMatch(note -> note.path("text").asText().matches("\\d+\\. .*restart.*"))
+        || eventsOf("changes")
+            .flatMap(event -> event.path("components").valueStream())
+            .filter(change -> change.path("component").asText().equals(component))
+            .anyMatch(
+                change ->
+                    Yaml.texts(change.path("restarts")).contains(host)
+                        || Yaml.texts(change.path("starts")).contains(host));
+  }
+
+  /** Returns the commands that the errors recommend. */
+  List<String> advice() {
+    return errors()
+        .flatMap(event -> ADVICE.matcher(event.toString()).results())
+        .map(match -> match.group(1).replaceAll(" -i \\S+", ""))
+        .map(
+            command ->
+                exit == 4
+                    ? command.replaceAll("--host (\\S+)", "$0 --host-key <host-key:$1>")
+                    : command)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<JsonNode> errors() {
+    return events.stream()
+        .filter(
+            event ->
+                switch (event.path("event").asText()) {
+                  case "failed", "problem" -> true;
+                  case "finding" -> event.path("level").asText().equals("error");
+                  case "gate" -> !event.path("verdict").asText().equals("pass");
+                  case "resource" -> event.path("outcome").asText().matches("stuck|would-change");
+                  default -> false;
+                });
+  }
+
+  @Override
+  public String toString() {
+    return arguments
+        + ": exit "
+        + exit
+        + errors()
+            .limit(4)
+            .map(event -> "\n  %.900s".formatted(event))
+            .collect(Collectors.joining());
+  }
+}

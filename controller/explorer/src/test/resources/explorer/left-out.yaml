@@ -1,0 +1,36 @@
+# What no step generates, by reason. A name that ends with .* covers all settings below it.
+settings:
+  No world has Kubernetes or NFS, which need other hosts and other clients:
+    [kubeadm.*, kubernetes-kafka.*, kubernetes-zookeeper.*, kubernetes-storage.*, kafka-console.*, pulsar.*, nfs.*]
+  No world is an adopted cluster:
+    [kafka.combined, zookeeper.adopted]
+  They choose how Groundwork reaches a host, and leave nothing in the cluster:
+    [ssh.*, sudo.*, agent.*]
+  They are other ways to write the values of other settings:
+    [groups, variables, secrets]
+  Containers share the kernel, the clock and the disks of this machine:
+    [baseline.sysctl, baseline.transparent_hugepage, baseline.selinux, baseline.time, baseline.time_servers, baseline.disks.*]
+  The hosts have no package repository and no firewalld:
+    [baseline.repositories.*, baseline.firewall, baseline.clients]
+  The archives are local files with their digests beside them:
+    [baseline.proxy, jdk.download, jdk.sha256, jdk.sha512, kafka.download, kafka.sha256, kafka.sha512,
+     zookeeper.download, zookeeper.sha256, zookeeper.sha512, kafka-connect.download, kafka-connect.sha256, kafka-connect.sha512,
+     kafka.plugins.download, kafka.plugins.sha256, kafka.plugins.sha512,
+     metrics.jmx_agent.download, metrics.jmx_agent.sha256, metrics.jmx_agent.sha512]
+  The lab packs only one JDK:
+    [jdk.archive]
+  They need a company's CA, OAuth provider, KDC or database:
+    [security.certificates, security.oauth.*, security.kerberos.*, security.users.subject, kafka-connect.plugins.*]
+  The source of the standby has no TLS:
+    [kafka-connect.mirrors.from.user, kafka-connect.mirrors.from.client, security.unblock]
+  They share no state with Kafka:
+    [node-exporter.*, playbook.*]
+commands:
+  The checks run them:
+    [verify, client]
+  They change no host:
+    [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, schema, completion, manual]
+  They create labs:
+    [lab, demo]
+  It needs a program that reinstalls a host:
+    [reinstall]
