@@ -24,7 +24,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} partitions have fewer replicas in sync than min.insync.replicas: producers with acks=all fail"
+          summary: "{{ $value }} partitions have fewer in-sync replicas (ISR) than min.insync.replicas: producers with acks=all fail"
           action: "Start the brokers that are down"
       - alert: KafkaPartitionsLackReplicas
         expr: 'sum by (cluster) (kafka_replicamanager_underreplicatedpartitions{${c}}) > 0'

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLException;
 /** Explains why a download failed. */
 public enum HttpErrors {
   /** On the machine that runs Groundwork. */
-  HERE("this machine", "add it to the system's authorities, or name its file in SSL_CERT_FILE"),
+  HERE("this machine", "add it to the system's CA certificates, or name its file in SSL_CERT_FILE"),
   /** On a host. */
   HOST("the host", "add it there with update-ca-certificates or update-ca-trust");
 
@@ -37,7 +37,7 @@ public enum HttpErrors {
     }
     if (Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
         .anyMatch(CertPathBuilderException.class::isInstance)) {
-      return "the server's certificate is from an authority that "
+      return "the server's certificate is from a CA that "
           + machine
           + " does not trust; "
           + howToTrust;

@@ -54,7 +54,7 @@ public record SystemAuthorities(
       }
       if (authorities.isEmpty()) {
         throw new HttpRequests.Refused(
-            "no certificate authorities are installed; install the package ca-certificates");
+            "no CA certificates are installed; install the package ca-certificates");
       }
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -67,7 +67,7 @@ public record SystemAuthorities(
       context.init(null, trust.getTrustManagers(), null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException e) {
-      throw new HttpRequests.Refused("the certificate authorities cannot be loaded: " + e);
+      throw new HttpRequests.Refused("the CA certificates cannot be loaded: " + e);
     }
   }
 

@@ -24,7 +24,7 @@ public record MirrorConflict(String seen, String why, String next) {
           copiesAgain(
               wanted.name(),
               "names has changed from " + (stored.prefix().isEmpty() ? "same" : "prefixed"),
-              "the copies would lie in other topics, and the mirror would continue there at its present position"));
+              "the copies would lie in other topics, and the mirror would continue there at its present offsets"));
     }
     if (source != null) {
       compareClusters(wanted, source, target, found);
@@ -63,7 +63,7 @@ public record MirrorConflict(String seen, String why, String next) {
                       + source.clusterId()
                       + ", and was "
                       + other.origin().clusterId(),
-                  "the stored positions mean nothing there, and the messages of both would mix"));
+                  "the stored offsets mean nothing there, and the messages of both would mix"));
         }
       } else if (!target.mirrors().containsKey(wanted.name())
           && hasSameSource

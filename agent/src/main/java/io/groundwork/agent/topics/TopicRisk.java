@@ -48,7 +48,11 @@ public sealed interface TopicRisk {
   record TooFewInSync(String topic, int inSync, int wanted) implements TopicRisk {
     @Override
     public String summary() {
-      return topic + " would need " + wanted + " replicas in sync, but a partition has " + inSync;
+      return topic
+          + " would need "
+          + wanted
+          + " in-sync replicas (ISR), but a partition has "
+          + inSync;
     }
   }
 

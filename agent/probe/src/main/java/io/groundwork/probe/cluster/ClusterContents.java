@@ -198,9 +198,9 @@ public final class ClusterContents {
                         .toList()
                         .toString()));
     KafkaFuture<Collection<AclBinding>> rights = admin.describeAcls(AclBindingFilter.ANY).values();
-    AdminFutures.await(rights, "listing rights", SecurityDisabledException.class, deadline);
+    AdminFutures.await(rights, "listing ACLs", SecurityDisabledException.class, deadline);
     if (!rights.isCompletedExceptionally()) {
-      AdminFutures.get(rights, "listing rights", deadline)
+      AdminFutures.get(rights, "listing ACLs", deadline)
           .forEach(right -> found.put(Contents.RIGHT + AclBindings.describe(right), "granted"));
     }
   }

@@ -155,7 +155,7 @@ public final class KafkaAccountChanges {
     passwords.removeIf(each -> comparison.keepsPassword(each.user()));
     alter(passwords);
     delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
-    return new Answer.Text("changed users and rights");
+    return new Answer.Text("changed users and ACLs");
   }
 
   /** Removes only the ACLs that new users without a password must not get from earlier ones. */
@@ -181,7 +181,7 @@ public final class KafkaAccountChanges {
 
   private void create(List<AclBinding> acls) throws UnansweredException, InterruptedException {
     for (List<AclBinding> page : AdminPages.split(acls, CHANGES)) {
-      Void unused = AdminFutures.get(admin.createAcls(page).all(), "granting rights", deadline);
+      Void unused = AdminFutures.get(admin.createAcls(page).all(), "creating ACLs", deadline);
     }
   }
 
@@ -190,7 +190,7 @@ public final class KafkaAccountChanges {
       Collection<AclBinding> unused =
           AdminFutures.get(
               admin.deleteAcls(page.stream().map(AclBinding::toFilter).toList()).all(),
-              "removing rights",
+              "deleting ACLs",
               deadline);
     }
   }

@@ -39,7 +39,7 @@ record StoredAccounts(
         .forEach((user, description) -> passwords.put(user, description.credentialInfos()));
     Collection<AclBinding> all =
         AdminFutures.get(
-            admin.describeAcls(AclBindingFilter.ANY).values(), "listing rights", deadline);
+            admin.describeAcls(AclBindingFilter.ANY).values(), "listing ACLs", deadline);
     Set<AclBinding> acls = new HashSet<>(WriteBlocks.without(all));
     acls.removeIf(AccountRecord::isEntry);
     return new StoredAccounts(passwords, acls, new AccountRecord(all));

@@ -71,7 +71,7 @@ public final class ConnectorChanges {
   }
 
   public Answer.Text deleteOffsets(String name) throws UnansweredException, InterruptedException {
-    return done(send("DELETE", name, "/offsets", null), name + " has no positions");
+    return done(send("DELETE", name, "/offsets", null), name + " has no offsets");
   }
 
   /** Only the leader says whether a connector that is to be deleted exists. */

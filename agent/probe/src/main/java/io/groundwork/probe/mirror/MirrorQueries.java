@@ -199,11 +199,11 @@ public record MirrorQueries(QueryDeadline deadline) {
         query.source(),
         source -> {
           var entries = source.admin().describeAcls(AclBindingFilter.ANY).values();
-          if (!source.succeeds(entries, "listing rights", SecurityDisabledException.class)) {
+          if (!source.succeeds(entries, "listing ACLs", SecurityDisabledException.class)) {
             return new MirrorAnswer.Rights(List.of());
           }
           return new MirrorAnswer.Rights(
-              source.get(entries, "listing rights").stream()
+              source.get(entries, "listing ACLs").stream()
                   .filter(
                       each ->
                           each.entry().permissionType() == AclPermissionType.ALLOW

@@ -149,7 +149,7 @@ public record WriteBlocks(Admin admin, QueryDeadline deadline) {
             .map(each -> denial(each, EVERYONE))
             .toList());
     delete(own);
-    return new Answer.Text("the block " + name + " is lifted");
+    return new Answer.Text("the deny-write ACL " + name + " is removed");
   }
 
   private void delete(List<AclBinding> entries) throws UnansweredException, InterruptedException {
@@ -164,7 +164,7 @@ public record WriteBlocks(Admin admin, QueryDeadline deadline) {
 
   private Collection<AclBinding> entries() throws UnansweredException, InterruptedException {
     return AdminFutures.get(
-        admin.describeAcls(AclBindingFilter.ANY).values(), "listing rights", deadline);
+        admin.describeAcls(AclBindingFilter.ANY).values(), "listing ACLs", deadline);
   }
 
   private static AclBinding denial(ResourcePattern pattern, String user) {

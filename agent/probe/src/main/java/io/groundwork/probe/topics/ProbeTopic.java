@@ -195,7 +195,7 @@ public final class ProbeTopic {
         + (leader < 0 ? "none" : leader)
         + " instead of "
         + wanted
-        + ", in sync: "
+        + ", ISR: "
         + seen.isr()
         + " of "
         + replication

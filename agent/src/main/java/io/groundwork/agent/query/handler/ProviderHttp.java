@@ -71,7 +71,7 @@ public final class ProviderHttp {
       return "the name cannot be resolved";
     }
     return message.contains("PKIX path building") || message.contains("trustAnchors")
-        ? "its certificate is from an authority that is not trusted (see security.oauth.authority)"
+        ? "its certificate is from a CA that is not trusted (see security.oauth.authority)"
         : message;
   }
 
@@ -86,7 +86,7 @@ public final class ProviderHttp {
       }
       return trusting(store);
     } catch (GeneralSecurityException e) {
-      throw new IOException("the authority's certificate cannot be used: " + e.getMessage(), e);
+      throw new IOException("the CA certificate cannot be used: " + e.getMessage(), e);
     }
   }
 

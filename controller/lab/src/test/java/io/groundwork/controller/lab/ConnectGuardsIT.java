@@ -61,7 +61,7 @@ class ConnectGuardsIT {
     // Only a host shows the stopped worker.
     inventory.set(ROLES, "[]");
     assertThat(refusal(inventory, "remove", "--topic", "groundwork-connect-offsets", "--yes"))
-        .contains("Kafka Connect keeps the positions");
+        .contains("Kafka Connect keeps the offsets");
     inventory.set(SECURITY + "/other_users", "keep");
     assertThat(run(inventory, "install").expectExit(0).text())
         .contains("not in the inventory: connect-old may");

@@ -108,7 +108,7 @@ class ConnectIT {
         .doesNotContain(SECRET);
     assertThat(
             run(inventory, "remove", "--topic", "groundwork-connect-offsets").expectExit(3).text())
-        .contains("Kafka Connect keeps the positions of the sources in it");
+        .contains("Kafka Connect keeps the offsets of the source connectors in it");
     // The connector runs, although the inventory no longer lists it.
     inventory.remove(SETTINGS + "/plugins/debezium").remove(SETTINGS + "/connectors/shop");
     CommandOutput refused = run(inventory, "install").expectExit(3);

@@ -86,7 +86,7 @@ class EncryptedMirrorIT {
       assertDenied(source);
       waiting.interrupt();
       assertThat(waiting.await(MirrorSites.LONGEST).expectExit(130).out())
-          .contains("the block is lifted");
+          .contains("the deny-write ACL is removed");
     }
     source.writeInTransactions(MirrorOrders.TOPIC, 100);
   }
@@ -100,7 +100,7 @@ class EncryptedMirrorIT {
     assertThat(sites.run(sites.prod, "install").expectExit(0).changedResources()).isEmpty();
     assertDenied(source);
     Matcher block =
-        Pattern.compile("the block (\\S+) denies writing to orders")
+        Pattern.compile("the deny-write ACL (\\S+) denies writing to orders")
             .matcher(sites.run(sites.prod, "status").expectExit(0).out());
     assertThat(block.find()).isTrue();
     return block.group(1);

@@ -57,7 +57,7 @@ class ShortConnectIT {
 
     inventory.remove(SINK);
     assertThat(run(inventory, "remove", "--connector", "sink", "--yes").expectExit(0).text())
-        .contains("stays behind: its position, in the consumer group connect-sink");
+        .contains("stays behind: its offsets, in the consumer group connect-sink");
     assertThat(lab.asRoot("node1", "ls /etc/kafka-connect/secrets")).isEmpty();
   }
 }

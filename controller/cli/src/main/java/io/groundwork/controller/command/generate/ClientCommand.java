@@ -24,11 +24,11 @@ import picocli.CommandLine.ParentCommand;
       "Writes what a client of Kafka needs to log in as a user. Connects to no host, but asks an"
           + " OAuth provider where clients get tokens.",
       "",
-      "  client.properties      addresses and login, for Kafka's own tools and Java clients",
+      "  client.properties      addresses, TLS and SASL, for Kafka's tools and Java clients",
       "  librdkafka.properties  the same for kcat, and for Python, Go and .NET clients;",
-      "                         with Kafka 4, a password needs librdkafka 2.6.1 or later",
-      "  authority.pem          the certificate with which the client recognizes the brokers",
-      "  client.pem             the user's own key and certificate, if it logs in with one",
+      "                         with Kafka 4, SASL/SCRAM needs librdkafka 2.6.1 or later",
+      "  authority.pem          the CA certificate with which the client verifies the brokers",
+      "  client.pem             the user's own key and certificate, for mTLS",
       "  client.env             for OAuth and Kerberos: variables that clients need, too"
     },
     footer = {

@@ -33,11 +33,11 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "requests",
     description = {
-      "Writes a key and a signing request for each broker, for your own certificate authority."
+      "Writes a key and a signing request for each broker, for your own certificate authority (CA)."
           + " Connects to no host.",
       "",
       "The requests have the host's name and address, and the names that its listeners advertise."
-          + " Have them signed, put HOST.crt and the authority's certificate, authority.crt, into"
+          + " Have them signed, put HOST.crt and the CA certificate, authority.crt, into"
           + " the same folder, and set components.security.certificates to it. A key that exists is"
           + " kept."
     },

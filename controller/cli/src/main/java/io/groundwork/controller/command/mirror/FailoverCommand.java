@@ -17,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Makes the cluster that receives a mirror the one that clients use.",
       "",
-      "Give the inventory of the receiving cluster. If Groundwork manages the rights of the source, the command first denies writing there. It waits until the mirrored topics stand still and the groups are empty, waits for the last message, stops the mirror for good, sets every group to its next unread message, and names the addresses for clients.",
+      "Give the inventory of the receiving cluster. If Groundwork manages the ACLs of the source, the command first sets a deny-write ACL there. It waits until the clients have stopped and the last message is copied. Then it stops the mirror for good, sets the consumer offsets, and names the addresses for clients.",
       "",
       "If the source is lost, use --gone. The groups then continue at their last checkpoints and repeat some messages. What was not copied is lost.",
       "",

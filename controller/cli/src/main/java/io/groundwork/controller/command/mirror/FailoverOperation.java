@@ -93,7 +93,7 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
             why + ", but the cluster has",
             "In kafka-connect.mirrors, restore "
                 + installed.lines()
-                + ". If the source has encryption, restore from with its inventory and user.");
+                + ". If the source uses TLS, restore from with its inventory and user.");
       }
     } catch (IOException e) {
       why += ", and the cluster cannot be asked for it: " + e.getMessage();
@@ -139,7 +139,7 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
         : Optional.of(
             "Kafka  SASL_SSL://"
                 + servers
-                + " (with a password; 'groundwork client' writes each user's files for this cluster)");
+                + " (SASL/SCRAM; 'groundwork client' writes each user's files for this cluster)");
   }
 
   private void failOver(

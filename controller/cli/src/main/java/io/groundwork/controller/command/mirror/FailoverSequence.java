@@ -105,7 +105,7 @@ final class FailoverSequence {
               block,
               "The mirror "
                   + mirror.name()
-                  + " will stop for good, and the groups get their positions in this cluster.");
+                  + " will stop for good, and the groups get their consumer offsets in this cluster.");
           run.note(block);
         };
     List<GroupPosition> positions;
@@ -141,7 +141,7 @@ final class FailoverSequence {
   private String withoutBlock() {
     return earlier != null
         ? "The mirror has stopped already."
-        : "Groundwork does not manage the rights of the source: keep its producers stopped yourself.";
+        : "Groundwork does not manage the ACLs of the source: keep its producers stopped yourself.";
   }
 
   /**

@@ -71,11 +71,11 @@ public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent con
     MirrorRecord.Failover failover = stored == null ? null : stored.failover();
     if (failover != null && !failover.isComplete()) {
       throw run.refuse(
-          "its fail-over is not complete, and the groups would never get their positions",
+          "its fail-over is not complete, and the groups would never get their consumer offsets",
           "Run 'groundwork failover " + name + "' first.");
     }
     List<String> question =
-        new ArrayList<>(List.of("The mirror " + name + " will be deleted with its positions."));
+        new ArrayList<>(List.of("The mirror " + name + " will be deleted with its offsets."));
     if (failover != null) {
       // The removal deletes the only account of these, so they do not fail it.
       for (Finding loss : new FailoverReport(name, failover).losses()) {
@@ -89,12 +89,12 @@ public record RemoveMirrorOperation(String name, boolean dryRun, UserConsent con
     run.note(
         "stays behind: the copied topics"
             + (stored == null ? "" : " " + NameSample.of(stored.selection().copies().all()))
-            + " with their messages, and the positions of the groups");
+            + " with their messages, and the consumer offsets of the groups");
     if (run.workers().login() == Worker.Login.SCRAM) {
       run.note("stays behind: the accounts of its connectors, until an install without the mirror");
     }
     if (failover != null && failover.kind() == MirrorRecord.Failover.Kind.PLANNED) {
-      run.note("stays behind: the block of writes in the source, if the fail-over has set one");
+      run.note("stays behind: the deny-write ACL in the source, if the fail-over has set one");
     }
     List<Phase> phases = removal.phases(run.context().sessionPool());
     if (!dryRun) {

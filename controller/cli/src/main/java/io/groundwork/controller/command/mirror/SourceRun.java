@@ -88,7 +88,7 @@ final class SourceRun {
                     scope.denied(),
                     cluster,
                     SecuritySettings.wanted(hosts.inventory()).isPlain()
-                        ? ", except to clients without encryption"
+                        ? ", except to clients without TLS"
                         : "");
     return scope.open().isEmpty()
         ? denied
@@ -118,7 +118,7 @@ final class SourceRun {
               + source.cluster()
               + " names "
               + block
-              + ", so its next install would lift the block of this fail-over",
+              + ", so its next install would remove the deny-write ACL of this fail-over",
           "Delete that entry, then run the command again.");
     }
   }
@@ -131,14 +131,17 @@ final class SourceRun {
       new MirrorRun(context, hosts, outer.name())
           .apply(blocks.set(block.name(), block.selection()));
       outer.note(
-          "writing is denied in " + hosts.inventory().cluster() + " by the block " + block.name());
+          "writing is denied in "
+              + hosts.inventory().cluster()
+              + " by the deny-write ACL "
+              + block.name());
       T result = work.run();
       isDone = true;
       return result;
     } finally {
       if (!isDone && block.mustStay().getAsBoolean()) {
         outer.note(
-            "the block stays, because the fail-over may be recorded already; run the command again");
+            "the deny-write ACL stays, because the fail-over may be recorded already; run the command again");
       } else if (!isDone) {
         lift(block.name());
       }
@@ -158,7 +161,7 @@ final class SourceRun {
     try {
       new MirrorRun(fresh, hosts, outer.name()).apply(blocks.lift(block));
       outer.note(
-          "the block is lifted: clients can write to "
+          "the deny-write ACL is removed: clients can write to "
               + cluster
               + " again, and the mirror keeps running");
     } catch (RunAbortedException e) {
@@ -166,9 +169,9 @@ final class SourceRun {
           Finding.error(
               null,
               "writes-blocked",
-              "the block " + block + " may still deny writing in " + cluster,
+              "the deny-write ACL " + block + " may still apply in " + cluster,
               "it could not be lifted",
-              "Run the fail-over again, or add the block to security.unblock there and run install there."));
+              "Run the fail-over again, or add the ACL's name to security.unblock there and run install there."));
     }
   }
 

@@ -43,9 +43,9 @@ import picocli.CommandLine.ParentCommand;
       "",
       "With --topic: shows the topic's size, its last write and its readers, then deletes it with its messages. Refuses while it is read or written. Nothing else deletes a topic.",
       "",
-      "With --connector: deletes a connector of Kafka Connect and its secrets, and names what stays behind, such as its position. Nothing else deletes a connector.",
+      "With --connector: deletes a connector of Kafka Connect and its secrets, and names what stays behind, such as its offsets. Nothing else deletes a connector.",
       "",
-      "With --mirror: deletes a mirror with its positions. The copied topics and the groups stay."
+      "With --mirror: deletes a mirror with its offsets. The copied topics and the groups stay."
     },
     footer = {
       "",

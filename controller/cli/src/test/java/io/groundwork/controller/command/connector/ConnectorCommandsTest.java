@@ -67,7 +67,7 @@ class ConnectorCommandsTest {
         question -> {
           assertThat(notes())
               .contains(
-                  "stays behind: its position", "on db1", "pg_drop_replication_slot('shop_slot')");
+                  "stays behind: its offsets", "on db1", "pg_drop_replication_slot('shop_slot')");
           return true;
         };
 

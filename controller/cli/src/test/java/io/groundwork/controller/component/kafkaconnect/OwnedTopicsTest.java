@@ -83,7 +83,8 @@ class OwnedTopicsTest {
   void theTopicsOfTheWorkersStayWhileAHostOrTheGroupShowsOne(String dropped) {
     drop(dropped);
 
-    assertThat(remove("groundwork-connect-offsets")).contains("the positions of the sources");
+    assertThat(remove("groundwork-connect-offsets"))
+        .contains("the offsets of the source connectors");
   }
 
   @Test

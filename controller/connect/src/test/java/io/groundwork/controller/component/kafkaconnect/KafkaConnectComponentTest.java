@@ -127,7 +127,7 @@ class KafkaConnectComponentTest {
     assertThat(hosts.validate(NAME).messages())
         .singleElement()
         .asString()
-        .contains("the positions of the sources", "could lose them");
+        .contains("the offsets of the source connectors", "could lose them");
   }
 
   @Test

@@ -72,7 +72,7 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
   @Nullable String obstacle(Version java) {
     int names = renewals.keySet().stream().mapToInt(u -> u.length() + BYTES_AROUND_NAME).sum();
     if (names * (2 * YEARS + 1) * roots.size() > NAME_BYTES) {
-      return "the names of " + renewals.size() + " users with a certificate do not fit a handshake";
+      return "the names of " + renewals.size() + " mTLS users do not fit a TLS handshake";
     }
     return renewals.isEmpty() || checksAuthorities(java)
         ? null

@@ -34,7 +34,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
     if (!encrypted.isEmpty() && !folder.hasFormer()) {
       on(encrypted.get(0))
           .error(
-              "the cluster has a certificate authority, but there is none in " + folder.path(),
+              "the cluster has a certificate authority (CA), but there is none in " + folder.path(),
               "without its key, no certificate can be issued",
               "Copy the folder from the machine on which the cluster was installed, or set"
                   + " components.security.authority.");
@@ -55,7 +55,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
     if (folder.hasFormer()) {
       on(host)
           .warning(
-              "the former certificate authority is still accepted",
+              "the former CA is still accepted",
               "clients and running services may still need it",
               "When all clients have new files, run 'groundwork restart'. Then remove former.key"
                   + " and former.crt from "
@@ -75,10 +75,10 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
       if (obstacle != null) {
         new HostCheck(findings, host.name(), "accepted-keys")
             .warning(
-                "brokers accept every key that the authority has signed, also retired ones",
+                "brokers accept every key that the CA has signed, also retired ones",
                 obstacle,
-                "Let users log in with passwords, or remove the cause. Until then, only a new"
-                    + " authority locks keys out: docs/security.md shows how.");
+                "Let users log in with SASL/SCRAM, or remove the cause. Until then, only a new"
+                    + " CA locks keys out: docs/security.md shows how.");
         return;
       }
     }
@@ -105,7 +105,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
                     + ", not "
                     + String.join("; ", accepted),
                 "the others would no longer accept it",
-                "If the authority was replaced on another machine, copy the folder from there to "
+                "If the CA was replaced on another machine, copy the folder from there to "
                     + folder.path()
                     + ". If former.key and former.crt were removed, put them back until 'groundwork"
                     + " restart' has run.");

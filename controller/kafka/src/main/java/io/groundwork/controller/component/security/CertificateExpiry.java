@@ -63,7 +63,7 @@ final class CertificateExpiry {
     if (authority != null && !isKnown) {
       new HostCheck(findings, host.name(), AUTHORITY)
           .warning(
-              "the cluster's certificate authority expires at " + authority,
+              "the cluster's CA expires at " + authority,
               WHY,
               "Replace it: docs/security.md shows how.");
     }

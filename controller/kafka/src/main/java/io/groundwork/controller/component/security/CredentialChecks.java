@@ -156,12 +156,12 @@ final class CredentialChecks {
     String folder = AuthorityFolder.of(inventory).path().toString();
     if (isRetired(keys, CredentialChange.SIGNER)) {
       refuse(
-          "the certificate authority in " + folder + " was replaced by a newer one",
-          "members would accept its certificates, and drop the newer authority",
+          "the CA in " + folder + " was replaced by a newer one",
+          "members would accept its certificates, and drop the newer CA",
           present);
     } else if (isRetired(keys, CredentialChange.AUTHORITY)) {
       refuse(
-          "the former certificate authority in " + folder + " was retired",
+          "the former CA in " + folder + " was retired",
           "members would accept its certificates again",
           "Remove former.key and former.crt from that folder.");
     }

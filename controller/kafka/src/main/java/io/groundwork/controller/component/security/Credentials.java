@@ -133,7 +133,7 @@ public final class Credentials {
                 Finding.error(
                     null,
                     CredentialChecks.CHECK,
-                    "the user " + name + " logs in with a certificate, but not in this inventory",
+                    "the user " + name + " logs in with mTLS, but not in this inventory",
                     "this command would lock that certificate out for good, which only install may do",
                     "Restore security.users."
                         + name

@@ -70,16 +70,16 @@ public enum EncryptionStage {
   /** Describes a change of a cluster to this stage for display. */
   public String describeChangeFrom(EncryptionStage present) {
     return switch (this) {
-      case OFF -> "closing the encrypted connections";
+      case OFF -> "closing the TLS connections";
       case OFFERED ->
           present.isPreferred()
-              ? "members no longer use encrypted connections among themselves"
-              : "members accept encrypted connections, too";
+              ? "members no longer use TLS connections among themselves"
+              : "members accept TLS connections, too";
       case PREFERRED ->
           present.isPlain()
-              ? "members use encrypted connections among themselves"
-              : "members accept unencrypted connections, too";
-      case REQUIRED -> "closing the unencrypted connections";
+              ? "members use TLS connections among themselves"
+              : "members accept plaintext connections, too";
+      case REQUIRED -> "closing the plaintext connections";
     };
   }
 

@@ -205,7 +205,7 @@ public final class GivenCertificates {
       Path file = folder.resolve(AUTHORITY);
       if (!Files.exists(file)) {
         throw new UnusableFileException(
-            file, "is missing", "put your authority's root certificates there");
+            file, "is missing", "put your CA's root certificates there");
       }
       List<X509Certificate> all = Certificates.read(file);
       trusted = new Trusted(all, text(file, all));
@@ -248,7 +248,7 @@ public final class GivenCertificates {
       throw new UnusableFileException(
           Files.exists(keyFile) ? file : keyFile,
           "is missing, and so is " + host.name() + ".p12",
-          "'groundwork requests' creates keys, and requests for your authority to sign");
+          "'groundwork requests' creates keys, and requests for your CA to sign");
     }
     PrivateKeyFile key = PrivateKeyFile.read(keyFile, file(host, "password"));
     List<X509Certificate> given = Certificates.read(file);

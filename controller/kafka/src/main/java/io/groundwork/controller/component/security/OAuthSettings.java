@@ -19,8 +19,8 @@ public record OAuthSettings(
         String nameClaim,
     @Setting(
             doc =
-                "File with the authority of the provider's certificate, as PEM. Default: the"
-                    + " authorities that Java trusts.")
+                "File with the CA of the provider's certificate, as PEM. Default: the"
+                    + " CAs that Java trusts.")
         @Nullable String authority,
     @Setting(doc = "The scope that clients ask for, if the provider needs one.")
         @Nullable String scope,
@@ -29,7 +29,7 @@ public record OAuthSettings(
                 "Where clients get tokens. Default: the address that the provider announces, for"
                     + " which 'groundwork client' asks it.")
         @Nullable String tokenEndpoint,
-    @Setting(doc = "A client of the provider, with which verify logs in. It needs no rights.")
+    @Setting(doc = "A client of the provider, with which verify logs in. It needs no ACLs.")
         @Nullable TestClient testClient) {
 
   /** The credentials of a client at the provider. */

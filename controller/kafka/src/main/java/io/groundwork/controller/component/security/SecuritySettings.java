@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 public record SecuritySettings(
     @Setting(
             doc =
-                "required: connections are encrypted, and clients need an account. both: clients can"
-                    + " also connect as before, until all have moved. none: no encryption.",
+                "required: connections use TLS, and clients need an account. both: clients can"
+                    + " also connect as before, until all have moved. none: no TLS.",
             required = true)
         Encryption encryption,
     @Setting(
             doc =
-                "Folder of the authority that signs the certificates. The first install creates it;"
+                "Folder of the certificate authority (CA). The first install creates it;"
                     + " keep its key secret. Default: CLUSTER-authority beside the inventory.")
         @Nullable String authority,
     @Setting(
             doc =
-                "Folder with certificates from your own authority, which brokers show to clients:"
+                "Folder with certificates from your own CA, which brokers show to clients:"
                     + " authority.crt, and for each HOST.key and HOST.crt, or HOST.p12; HOST.password"
                     + " opens them. Default: Groundwork issues them.")
         @Nullable String certificates,
@@ -33,12 +33,14 @@ public record SecuritySettings(
             value = "1",
             min = 1)
         int renewal,
-    @Setting(doc = "Kafka's port for clients with a password.", value = "9094") int scramPort,
-    @Setting(doc = "Kafka's port for brokers, and for clients with a certificate.", value = "9095")
+    @Setting(doc = "Kafka's port for clients with a password (SASL/SCRAM).", value = "9094")
+        int scramPort,
+    @Setting(
+            doc = "Kafka's port for brokers, and for clients with a certificate (mTLS).",
+            value = "9095")
         int certificatePort,
-    @Setting(doc = "Encrypted port of Kafka's controllers.", value = "9096") int controllerPort,
-    @Setting(doc = "Encrypted port of ZooKeeper for Kafka's brokers.", value = "2182")
-        int zookeeperPort,
+    @Setting(doc = "TLS port of the KRaft controllers.", value = "9096") int controllerPort,
+    @Setting(doc = "TLS port of ZooKeeper for Kafka's brokers.", value = "2182") int zookeeperPort,
     @Setting(
             doc = "The provider for listeners and users with login: oauth.",
             elsewhere = {"ldap", "oidc"})
@@ -56,7 +58,7 @@ public record SecuritySettings(
         Others otherUsers,
     @Setting(
             doc =
-                "Blocks of writes that install lifts, by the names that status shows. A fail-over sets them.",
+                "Deny-write ACLs that install removes, by the names that status shows. A fail-over sets them.",
             value = "[]")
         List<String> unblock) {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record UserSettings(
     @Setting(
             doc =
-                "password or certificate, which Groundwork issues; oauth, kerberos or"
+                "password (SASL/SCRAM) or certificate (mTLS), which Groundwork issues; oauth, kerberos or"
                     + " company-certificate, which the company does. 'groundwork client' writes"
                     + " what the client needs.",
             value = "password",
@@ -36,7 +36,7 @@ public record UserSettings(
     @Setting(doc = "Whether the user may do anything.", value = "false") boolean administrator,
     @Setting(
             doc =
-                "What the user may do with topics: {orders: [read, write], audit-*: [read]}. A star"
+                "The user's ACLs for topics: {orders: [read, write], audit-*: [read]}. A star"
                     + " at the end stands for any further characters.",
             value = "{}")
         Map<String, List<Right>> topics,

@@ -51,8 +51,7 @@ public final class UserValidation {
           "remove it, or set login: company-certificate, oauth or kerberos");
     }
     if (user.password() != null && user.login() == Login.CERTIFICATE) {
-      return new Violation(
-          name + " logs in with a certificate, but has a password", "remove one of them");
+      return new Violation(name + " logs in with mTLS, but has a password", "remove one of them");
     }
     String password = user.password() == null ? "-" : user.password().reveal();
     if (password.isEmpty() || password.chars().anyMatch(Character::isISOControl)) {
@@ -64,8 +63,8 @@ public final class UserValidation {
         !user.topics().isEmpty() || !user.groups().isEmpty() || !user.transactions().isEmpty();
     if (user.administrator() && hasRights) {
       return new Violation(
-          name + " is an administrator, who may do anything, but has single rights, too",
-          "remove administrator, or the rights");
+          name + " is an administrator, who may do anything, but has ACLs, too",
+          "remove administrator, or the ACLs");
     }
     for (String topic : user.topics().keySet()) {
       if (!TOPIC.matcher(topic).matches()) {

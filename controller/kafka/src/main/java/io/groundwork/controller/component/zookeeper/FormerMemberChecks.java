@@ -105,7 +105,7 @@ record FormerMemberChecks(PlanContext planContext, Ensemble ensemble) {
       return "dynamic_reconfig has been switched on";
     }
     if (member.listeners().present().isEncrypted()) {
-      return "encryption has been switched on";
+      return "TLS has been switched on";
     }
     if (!ids(member, now).equals(ids(member, then))) {
       return "the ensemble has the members "

@@ -65,9 +65,9 @@ public record ZooKeeperListeners(
     if (isEncrypted && planContext.inventory().with(SecuritySettings.NAME).isEmpty()) {
       throw new InvalidInputException(
           "components.security",
-          "it is missing in the inventory, but the running ZooKeeper ensemble has encrypted"
+          "it is missing in the inventory, but the running ZooKeeper ensemble has TLS"
               + " connections",
-          "Add it again. To switch encryption off, set components.security.encryption to none.");
+          "Add it again. To switch TLS off, set components.security.encryption to none.");
     }
     EncryptionStage present = EncryptionStage.present(members, wanted);
     return new ZooKeeperListeners(present, wanted, runningPorts(planContext, present));

@@ -138,7 +138,7 @@ final class ZooKeeperValidation {
     }
     if (SecuritySettings.wanted(inventory).isEncrypted()) {
       return new Violation(
-          "dynamic_reconfig is not supported with encrypted connections",
+          "dynamic_reconfig is not supported with TLS",
           "set dynamic_reconfig: false: the list of members would keep the unencrypted port open");
     }
     if (!settings.version().atLeast(DYNAMIC_FROM)) {

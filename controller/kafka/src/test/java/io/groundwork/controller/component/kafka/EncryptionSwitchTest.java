@@ -78,8 +78,7 @@ class EncryptionSwitchTest {
     assertThat(steps)
         .extracting(Stage::text)
         .containsExactly(
-            "members accept encrypted connections, too",
-            "members use encrypted connections among themselves");
+            "members accept TLS connections, too", "members use TLS connections among themselves");
     assertThat(listeners(steps.get(0).phases(), BROKER))
         .containsExactly("PLAINTEXT", "CERTIFICATE", "SCRAM");
     assertThat(listeners(steps.get(0).phases(), CONTROLLER))
@@ -99,7 +98,7 @@ class EncryptionSwitchTest {
     cluster.set("/components/security/encryption", "none");
     assertThat(steps(cluster))
         .extracting(Stage::text)
-        .containsExactly("members no longer use encrypted connections among themselves");
+        .containsExactly("members no longer use TLS connections among themselves");
   }
 
   @Test

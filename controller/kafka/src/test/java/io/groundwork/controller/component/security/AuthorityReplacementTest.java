@@ -76,7 +76,7 @@ class AuthorityReplacementTest {
     assertThat(cluster.preflight(SECURITY))
         .filteredOn(finding -> finding.level() == Level.WARNING)
         .extracting(Finding::seen)
-        .containsExactly("the former certificate authority is still accepted");
+        .containsExactly("the former CA is still accepted");
     assertThat(errors()).isEmpty();
     assertThat(authorities()).contains(former).contains("; ");
     assertThat(cluster.file(HOST, BROKER, NODE).content()).isNotEqualTo(certificate);
@@ -124,6 +124,6 @@ class AuthorityReplacementTest {
         .extracting(Finding::host, Finding::seen)
         .containsExactly(
             tuple(NODE, "its certificate expires at " + soon),
-            tuple(NODE, "the cluster's certificate authority expires at " + soon));
+            tuple(NODE, "the cluster's CA expires at " + soon));
   }
 }

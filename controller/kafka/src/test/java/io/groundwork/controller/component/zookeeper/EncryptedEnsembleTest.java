@@ -151,8 +151,8 @@ class EncryptedEnsembleTest {
     assertThat(steps("zookeeper"))
         .extracting(Stage::text)
         .containsExactly(
-            "members accept unencrypted connections, too",
-            "members no longer use encrypted connections among themselves");
+            "members accept plaintext connections, too",
+            "members no longer use TLS connections among themselves");
     assertThat(content(steps("zookeeper").get(0), CFG)).contains("clientPort=2181\n");
   }
 
@@ -191,7 +191,6 @@ class EncryptedEnsembleTest {
                 + " property",
             "components.kafka.properties.zookeeper.ssl.client.enable: 'zookeeper.ssl.client.enable'"
                 + " cannot be set as a property",
-            "components.zookeeper.dynamic_reconfig: dynamic_reconfig is not supported with encrypted"
-                + " connections");
+            "components.zookeeper.dynamic_reconfig: dynamic_reconfig is not supported with TLS");
   }
 }

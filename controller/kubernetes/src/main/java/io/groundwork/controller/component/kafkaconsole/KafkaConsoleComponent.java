@@ -74,7 +74,7 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
             && KubernetesKafka.endpoint(inventory).isEmpty()
             && SecuritySettings.wanted(inventory) == EncryptionStage.REQUIRED
         ? Violation.warning(
-            "the console connects without encryption, which these brokers refuse",
+            "the console connects without TLS, which these brokers refuse",
             "set security.encryption: both, or remove the role " + NAME)
         : null;
   }

@@ -46,7 +46,7 @@ class MirrorValidationTest {
         "lab/from | {user: mirror} | needs either from.inventory or from.brokers",
         "lab/from | {brokers: 'k1:9092,k2'} | has a broker without a valid address",
         "lab/from | {brokers: 'k1:9092', client: missing.properties} | missing.properties is missing",
-        "lab/from/user | mirror | has from.user, but lab has no encryption",
+        "lab/from/user | mirror | has from.user, but lab has no TLS",
         "lab/topics | [] | selects no topic",
         "lab/topics | ['a*b'] | 'a*b', which is no topic",
         "lab/topics | [__consumer_offsets] | counts as an internal topic",

@@ -28,7 +28,7 @@ public record ConnectorSettings(
         Target state,
     @Setting(
             doc =
-                "Its rights in an encrypted cluster, written like a user's: {shop.*: [create, write]}.",
+                "Its ACLs in a cluster with TLS, written like a user's: {shop.*: [create, write]}.",
             value = "{}")
         Map<String, List<Right>> topics,
     @Setting(doc = "Raise this number to give its account another password.", value = "1", min = 1)

@@ -25,7 +25,7 @@ public record MirrorSettings(
             value = "[]")
         List<String> exclude,
     @Setting(
-            doc = "Consumer groups whose positions are copied, written like the topics.",
+            doc = "Consumer groups whose offsets are copied, written like the topics.",
             value = "[\"*\"]")
         List<String> groups,
     @Setting(
@@ -48,15 +48,14 @@ public record MirrorSettings(
   public record From(
       @Setting(doc = "Inventory of the source, if Groundwork manages it.")
           @Nullable String inventory,
-      @Setting(doc = "User of that inventory as whom the mirror reads, if it has encryption.")
+      @Setting(doc = "User of that inventory as whom the mirror reads, if that cluster uses TLS.")
           @Nullable String user,
       @Setting(
               doc = "host:port of the brokers of any other Kafka, separated by commas.",
               elsewhere = "bootstrap_servers")
           @Nullable String brokers,
       @Setting(
-              doc =
-                  "Properties file of a Java client for these brokers, if they need TLS or a login.")
+              doc = "Properties file of a Java client for these brokers, if they need TLS or SASL.")
           @Nullable String client) {}
 
   /** What the copies are called. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public enum WorkerTopic {
   /** Connect reads the settings in their order, so there must be exactly one partition. */
   CONFIGS("configs", "config", 1, "the settings of the connectors"),
-  OFFSETS("offsets", "offset", 25, "the positions of the sources"),
+  OFFSETS("offsets", "offset", 25, "the offsets of the source connectors"),
   STATUS("status", "status", 5, "the state of the tasks");
 
   private static final int REPLICAS = 3;

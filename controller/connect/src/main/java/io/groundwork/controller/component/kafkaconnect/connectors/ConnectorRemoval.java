@@ -39,13 +39,13 @@ public record ConnectorRemoval(Workers workers, String name) {
           case "source" -> "Connect's topic of offsets";
           default -> "Kafka";
         };
-    lines.add("its position, in " + place + "; a new connector of this name continues there");
+    lines.add("its offsets, in " + place + "; a new connector of this name continues there");
     lines.add("the topics that it has read or written, with their messages");
     if (UnlistedConnectors.hasAccount(name, state)) {
       lines.add(
           "its account "
               + WantedConnector.account(name)
-              + " with its rights, until an install without the connector's lines");
+              + " with its ACLs, until an install without the connector's lines");
     }
     lines.add(
         usage

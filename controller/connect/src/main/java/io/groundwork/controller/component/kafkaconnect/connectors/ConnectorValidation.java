@@ -80,7 +80,7 @@ public final class ConnectorValidation {
             && "enabled"
                 .equalsIgnoreCase(Worker.settings(host).properties().get(Worker.EXACTLY_ONCE))
         ? new Violation(
-            "exactly-once sources are not supported in an encrypted cluster: a connector's account may not write Connect's offsets",
+            "exactly-once sources are not supported in a cluster with TLS: a connector's account may not write Connect's offsets",
             "remove " + Worker.EXACTLY_ONCE + "; on running workers, set it to preparing first")
         : null;
   }
@@ -160,7 +160,7 @@ public final class ConnectorValidation {
     return isTaken
         ? new Violation(
             "the account of connector " + name + " is called " + account + ", like a user",
-            "remove that user from security.users, and list the rights in the connector's topics")
+            "remove that user from security.users, and list the ACLs in the connector's topics")
         : null;
   }
 
@@ -178,7 +178,7 @@ public final class ConnectorValidation {
     }
     return connector.topics().isEmpty()
         ? Violation.warning(
-            "connector " + name + " has no rights on any topic",
+            "connector " + name + " has no ACLs on any topic",
             "add topics: {" + name + ".*: [create, write]} for a source, or [read] for a sink")
         : null;
   }

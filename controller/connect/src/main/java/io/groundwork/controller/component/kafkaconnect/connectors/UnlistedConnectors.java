@@ -66,8 +66,7 @@ public record UnlistedConnectors(
             replaced,
             "security.users has the names of their accounts, which would get other passwords");
       } else if (wasPlain && !withoutLogin.isEmpty()) {
-        return finding(
-            Level.ERROR, withoutLogin, "with encryption they need an account, and would fail");
+        return finding(Level.ERROR, withoutLogin, "with TLS they need an account, and would fail");
       }
     }
     return finding(

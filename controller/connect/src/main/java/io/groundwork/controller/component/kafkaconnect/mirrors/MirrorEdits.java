@@ -179,7 +179,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
         new ClusterBlocks(inventory, mirror.workers().brokers()).kept(nodeQueries)) {
       if (mirror.selection().writesAny(block.topics())) {
         error(
-            "a fail-over has blocked writing to "
+            "a fail-over has set a deny-write ACL on "
                 + NameSample.of(block.topics().all())
                 + " in this cluster",
             "the mirror could not write either",

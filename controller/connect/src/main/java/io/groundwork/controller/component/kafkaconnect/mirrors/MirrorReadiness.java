@@ -45,7 +45,7 @@ public final class MirrorReadiness {
         add(
             Level.ERROR,
             "the fail-over of " + Mirror.time(failover.millis()) + " is not complete",
-            "the groups may lack their positions",
+            "the groups may lack their consumer offsets",
             "Run 'groundwork failover " + mirror.name() + "' again.");
       }
     } catch (IOException e) {
@@ -186,7 +186,7 @@ public final class MirrorReadiness {
           warn(
               "topics that the source does not have: " + names,
               "nothing is copied under these names",
-              "Check the names, and the rights of the mirror's user.");
+              "Check the names, and the ACLs of the mirror's user.");
       case TOPIC_MISSING ->
           warn(
               "topics that have not arrived: " + names,
@@ -227,9 +227,9 @@ public final class MirrorReadiness {
               "Keep them there for longer than the mirror can be down.");
       case GROUP_UNKNOWN ->
           warn(
-              "groups without a position in the source's selected topics: " + names,
+              "groups without a consumer offset in the source's selected topics: " + names,
               "nothing is copied under these names",
-              "Check the names, and the rights of the mirror's user.");
+              "Check the names, and the ACLs of the mirror's user.");
       case GROUP_MISSING ->
           warn(
               "groups that have not arrived: " + names,
@@ -264,7 +264,7 @@ public final class MirrorReadiness {
                   mirror.route().source(), mirror.selection(), Mirror.QUERY_MILLIS));
       if (!read.isAnswered()) {
         warn(
-            "the users and rights of the source cannot be compared",
+            "the users and ACLs of the source cannot be compared",
             read.why(),
             "Allow the mirror's user to describe the cluster there, or compare them yourself.");
         return;
@@ -272,7 +272,7 @@ public final class MirrorReadiness {
       rights = read.answer().all();
       if (rights.size() >= MirrorAnswer.Rights.MOST) {
         warn(
-            "only " + rights.size() + " rights of the source are compared",
+            "only " + rights.size() + " ACLs of the source are compared",
             "others may be missing here",
             "Compare them yourself.");
       }
@@ -281,7 +281,7 @@ public final class MirrorReadiness {
         SourceRights.missing(rights, mirror.selection(), mirror.listed().inventory());
     if (!missing.isEmpty()) {
       warn(
-          "users and rights that are missing here: " + NameSample.of(missing),
+          "users and ACLs that are missing here: " + NameSample.of(missing),
           "these clients could not work after a fail-over",
           "Add them to security.users.");
     }

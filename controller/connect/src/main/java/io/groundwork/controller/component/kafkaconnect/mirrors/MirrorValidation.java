@@ -190,7 +190,7 @@ public final class MirrorValidation {
       Host broker = source.with(Broker.NAME).get(0);
       if (!stage.isPlain()) {
         error(
-            "needs from.user, because " + source.cluster() + " requires encryption",
+            "needs from.user, because " + source.cluster() + " requires TLS",
             "add a user there that may read the topics, and name it here",
             "from");
       } else if (KeptListeners.of(broker)
@@ -206,7 +206,7 @@ public final class MirrorValidation {
     UserSettings settings = SourceRights.users(source).get(user);
     if (!stage.isPreferred()) {
       error(
-          "has from.user, but " + source.cluster() + " has no encryption",
+          "has from.user, but " + source.cluster() + " has no TLS",
           "delete the user here",
           "from",
           "user");
@@ -220,7 +220,7 @@ public final class MirrorValidation {
         && settings.login() != UserSettings.Login.CERTIFICATE) {
       error(
           "names a user whose login Groundwork does not issue",
-          "use one with a password or a certificate",
+          "use one with SASL/SCRAM or mTLS",
           "from",
           "user");
     } else {

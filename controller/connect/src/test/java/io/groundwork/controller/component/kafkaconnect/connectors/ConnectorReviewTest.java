@@ -144,7 +144,7 @@ class ConnectorReviewTest {
 
     assertThat(findings.all())
         .extracting(Finding::seen)
-        .containsExactly("rights that match no topic: connect-shop-copy may READ topic shpo");
+        .containsExactly("ACLs that match no topic: connect-shop-copy may READ topic shpo");
   }
 
   @Test
@@ -208,9 +208,9 @@ class ConnectorReviewTest {
           /components/kafka-connect/connectors/shop/properties/url | 'a://$${v:user}:$${v:pw}@db1' | one for the whole value
           /components/kafka-connect/connectors/shop/properties/a.sasl.jaas.config | 'a.B required password="$${v:pw}";' | one for the whole value
           /components/kafka-connect/connectors/shop/topics | {a*b: [read]} | not a valid topic
-          /components/kafka-connect/connectors/shop/topics | {} | has no rights on any topic
+          /components/kafka-connect/connectors/shop/topics | {} | has no ACLs on any topic
           /components/kafka-connect/connectors/shop/properties/topics | 'shop.a, b' | may not read b
-          /components/kafka-connect/properties | {exactly.once.source.support: enabled} | not supported in an encrypted cluster
+          /components/kafka-connect/properties | {exactly.once.source.support: enabled} | not supported in a cluster with TLS
           /components/security/users | {connect-shop: {}} | like a user
           /hosts/c2/kafka-connect | {connectors: {shop: {tasks: 2}}} | different connectors
           """)

@@ -61,7 +61,7 @@ class MirrorReadinessTest {
   @Test
   void missingUsersAndRightsAreNamedAsTheStandbyNeedsThem() {
     clusters.encryptSource();
-    assertThat(findings()).contains("WARNING users and rights that are missing here: user shop");
+    assertThat(findings()).contains("WARNING users and ACLs that are missing here: user shop");
 
     MirrorSelection prefixed =
         new MirrorSelection(
@@ -85,7 +85,7 @@ class MirrorReadinessTest {
         MirrorQuery.ReadRights.class,
         new MirrorAnswer.Rights(Collections.nCopies(MirrorAnswer.Rights.MOST, right)));
 
-    assertThat(findings()).contains("WARNING only 1000 rights of the source are compared");
+    assertThat(findings()).contains("WARNING only 1000 ACLs of the source are compared");
   }
 
   @Test

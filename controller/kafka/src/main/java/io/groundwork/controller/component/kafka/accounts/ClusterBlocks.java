@@ -70,7 +70,7 @@ public record ClusterBlocks(Inventory inventory, Brokers brokers) {
           Finding.warning(
               null,
               "writes-blocked",
-              "the block "
+              "the deny-write ACL "
                   + block.name()
                   + " denies writing to "
                   + NameSample.of(block.topics().all()),

@@ -68,8 +68,7 @@ public final class LibrdkafkaConfig {
           Finding.warning(
               null,
               "password-clients",
-              "users with a password on Kafka 4: "
-                  + Format.shortList(users.stream().sorted().toList()),
+              "SASL/SCRAM users on Kafka 4: " + Format.shortList(users.stream().sorted().toList()),
               LIMIT,
               "Update such clients (kcat -V shows its version), or set login: certificate for their"
                   + " users. Java clients are not affected."));

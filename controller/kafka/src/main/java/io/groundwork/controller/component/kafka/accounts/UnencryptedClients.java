@@ -61,7 +61,7 @@ public final class UnencryptedClients {
                 findings,
                 host,
                 NAME,
-                "clients still use port " + port + " without encryption: " + describe(clients),
+                "clients still use port " + port + " without TLS: " + describe(clients),
                 "this port is about to close, and they could not connect any more",
                 "Give them an account first: 'groundwork client USER' writes what they need.");
       }

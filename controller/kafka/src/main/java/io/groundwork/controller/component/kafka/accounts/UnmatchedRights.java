@@ -57,7 +57,7 @@ public final class UnmatchedRights {
           Finding.warning(
               null,
               "kafka-rights",
-              "rights that match no topic: "
+              "ACLs that match no topic: "
                   + Format.shortList(rights.stream().map(KafkaRight::text).toList()),
               why,
               "Check the names, or add the topics to kafka.topics."));

@@ -44,7 +44,7 @@ public record SharedEnsemble(
           CHECK,
           seen,
           CONSEQUENCE,
-          "Tell their owners before install, and before a migration to controllers.");
+          "Tell their owners before install, and before a migration to KRaft.");
     }
   }
 

@@ -228,7 +228,7 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
           + " truncated to match";
     }
     return missing.stream().anyMatch(p -> p.inSync().contains(broker.id()))
-        ? "the cluster counts this broker as in sync: it could become leader without data,"
+        ? "this broker is still in the ISR: it could become leader without data,"
             + " and the"
             + " other brokers would delete theirs"
         : "if its disk is not mounted, the broker would copy these partitions again to the file"

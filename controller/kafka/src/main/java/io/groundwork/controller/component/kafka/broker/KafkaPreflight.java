@@ -155,11 +155,11 @@ public final class KafkaPreflight {
             (settings.isKafka4()
                     ? "Kafka " + settings.version() + " has no ZooKeeper mode"
                     : "metadata: kraft closes the way back")
-                + ", and not all brokers run with controllers yet",
+                + ", and not all brokers run in KRaft mode yet",
             "First install Kafka 3.9.2 with kafka.metadata: migrating, then with kraft: docs/migration.md. For a new cluster, set other log_dirs.");
       } else if (disk != null && disk.isKraft() && !settings.stage().hasControllers()) {
         check.error(
-            directory + " has the data of a cluster without ZooKeeper",
+            directory + " has the data of a KRaft cluster",
             "Kafka " + settings.version() + " would need ZooKeeper, which does not know this data",
             state.hasMigratingController()
                 ? "The directory was added during the migration. For the way back, write version=0 into its meta.properties, and broker.id in place of node.id."

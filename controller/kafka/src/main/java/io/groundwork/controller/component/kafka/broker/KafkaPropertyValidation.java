@@ -48,8 +48,8 @@ final class KafkaPropertyValidation {
           "ssl.keystore.*", SECURITY,
           "ssl.truststore.*", SECURITY,
           "ssl.principal.mapping.rules", SECURITY,
-          "authorizer.class.name", "components.security defines who has which rights",
-          "super.users", "components.security defines who has which rights",
+          "authorizer.class.name", "components.security defines the ACLs",
+          "super.users", "components.security defines the ACLs",
           "zookeeper.clientCnxnSocket", SECURITY,
           "zookeeper.ssl.*", SECURITY);
 

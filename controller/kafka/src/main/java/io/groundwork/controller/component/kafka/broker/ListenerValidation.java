@@ -110,8 +110,7 @@ public final class ListenerValidation {
       EncryptionStage stage = SecuritySettings.wanted(inventory);
       if (listener.login() != ClientLogin.NONE && !stage.isEncrypted()) {
         return new Violation(
-            name + " requires a login, but encryption is off",
-            "set components.security, or login: none");
+            name + " requires a login, but TLS is off", "set components.security, or login: none");
       }
       if (listener.login() == ClientLogin.NONE && !stage.isPlain()) {
         return new Violation(

@@ -38,7 +38,7 @@ public record UpgradeToKafka3(Brokers brokers, Findings findings) {
     return isOld && settings.version().atLeast("3.0")
         ? new Violation(
             "Kafka " + settings.version() + " does not have SimpleAclAuthorizer",
-            "write " + ZooKeeperClient.AUTHORIZER + ", which reads the same rights")
+            "write " + ZooKeeperClient.AUTHORIZER + ", which reads the same ACLs")
         : null;
   }
 

@@ -70,8 +70,8 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
     if (isEncrypted && planContext.inventory().with(SecuritySettings.NAME).isEmpty()) {
       throw new InvalidInputException(
           "components.security",
-          "it is missing in the inventory, but the running Kafka cluster has encrypted connections",
-          "Add it again. To switch encryption off, set components.security.encryption to none.");
+          "it is missing in the inventory, but the running Kafka cluster uses TLS",
+          "Add it again. To switch TLS off, set components.security.encryption to none.");
     }
     return new KafkaListeners(EncryptionStage.present(members, wanted), wanted);
   }

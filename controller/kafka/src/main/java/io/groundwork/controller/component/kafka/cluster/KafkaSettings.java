@@ -37,7 +37,7 @@ public record KafkaSettings(
         @Nullable String chroot,
     @Setting(
             doc =
-                "Where the cluster keeps its metadata; migrating is the stage between the two others. Default: zookeeper for Kafka 3, kraft (controllers) for Kafka 4.")
+                "Where the cluster keeps its metadata; migrating is the stage between the two others. Default: zookeeper for Kafka 3, kraft (KRaft controllers) for Kafka 4.")
         @Nullable Metadata metadata,
     @Setting(
             doc =

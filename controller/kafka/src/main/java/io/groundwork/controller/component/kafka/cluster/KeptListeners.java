@@ -192,7 +192,7 @@ public record KeptListeners(Map<String, String> properties) {
         ? null
         : "the brokers log in with "
             + mechanism()
-            + " and have no listener without a login, but Groundwork can only use certificates, PLAIN and SCRAM";
+            + " and have no listener without a login, but Groundwork can only use mTLS, PLAIN and SCRAM";
   }
 
   /** Returns the address at which Groundwork reaches the broker on the machine at an address. */

@@ -24,8 +24,8 @@ public record ListenerSettings(
         @Nullable Integer advertisedPort,
     @Setting(
             doc =
-                "How clients log in: password, certificate, oauth, kerberos, company-certificate, or"
-                    + " none, which is not encrypted either.",
+                "How clients log in: password (SASL/SCRAM), certificate (mTLS), oauth, kerberos, company-certificate, or"
+                    + " none, which has no TLS either.",
             value = "password",
             unsupported = UserSettings.LDAP)
         ClientLogin login) {

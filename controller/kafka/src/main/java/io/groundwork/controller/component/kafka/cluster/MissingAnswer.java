@@ -20,7 +20,7 @@ public final class MissingAnswer {
             "no-answer",
             what + " could not be read",
             failure.reason(),
-            "Give User:ANONYMOUS the rights Describe and DescribeConfigs on the cluster.")
+            "Give User:ANONYMOUS ACLs for Describe and DescribeConfigs on the cluster.")
         : LiveChecks.noAnswer(host, what, failure == null ? "" : failure.reason());
   }
 }

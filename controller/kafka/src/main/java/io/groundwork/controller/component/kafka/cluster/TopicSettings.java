@@ -25,7 +25,7 @@ public record TopicSettings(
             elsewhere = "replication_factor")
         @Nullable Integer replicas,
     @Setting(
-            doc = "Replicas that must be in sync for producers with acks=all.",
+            doc = "In-sync replicas (ISR) that producers with acks=all need: min.insync.replicas.",
             min = 1,
             elsewhere = {"min_insync_replicas", "min_isr"})
         @Nullable Integer minInSync,
@@ -33,7 +33,7 @@ public record TopicSettings(
         @Nullable RetentionTime retention,
     @Setting(
             doc =
-                "delete: old messages go. compact: the last message of each key stays. Both:"
+                "delete: old messages go. compact: the last message of each key stays, until a tombstone deletes it. Both:"
                     + " [compact, delete].",
             elsewhere = "cleanup_policy",
             value = "[]")

@@ -47,7 +47,7 @@ public record FormerKraft(FormerProcess process, Version version) {
   public @Nullable Refusal refusal() {
     if (!version.atLeast("3.3")) {
       return refuse(
-          "Kafka " + version + " without ZooKeeper is a preview",
+          "Kafka " + version + " with KRaft is a preview",
           "Upgrade it to 3.3 or later by hand; a cluster of 2.8 cannot be upgraded.");
     }
     if (process.isController()

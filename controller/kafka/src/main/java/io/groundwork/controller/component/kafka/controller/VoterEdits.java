@@ -77,7 +77,7 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     if (controllers.all().get(0).listeners().wanted().isEncrypted()) {
       refuse(
           "kafka-controller-members",
-          "the controllers have static voters, but the inventory switches encryption on",
+          "the controllers have static voters, but the inventory switches TLS on",
           "that needs another port for the controllers, and static voters keep theirs",
           "Remove components.security.");
     }

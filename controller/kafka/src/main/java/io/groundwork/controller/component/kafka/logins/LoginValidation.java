@@ -111,7 +111,7 @@ public final class LoginValidation {
             "set advertised, such as \"{host}.example.com\"");
       } else if (login == ClientLogin.COMPANY_CERTIFICATE && security.certificates() == null) {
         return new Violation(
-            has + "the company's authority is unknown",
+            has + "the company's CA is unknown",
             "set components.security.certificates: its authority.crt also signs the clients");
       }
     }
@@ -155,12 +155,12 @@ public final class LoginValidation {
     String value = properties.getOrDefault(name, "").strip();
     if (name.equals("allow.everyone.if.no.acl.found") && Boolean.parseBoolean(value)) {
       return new Violation(
-          name + " would give rights to every token and ticket of the company",
+          name + " would give access to every token and ticket of the company",
           "remove it, and list the users");
     }
     return name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value)
         ? new Violation(
-            "with " + name + ", controllers might not read the names of the company's logins",
+            "with " + name + ", controllers might not read the principals of the company's logins",
             "remove it, or the listeners with these logins")
         : null;
   }
@@ -190,14 +190,14 @@ public final class LoginValidation {
     } catch (IOException | InvalidPathException e) {
       return new Violation(
           "oauth.authority cannot be used: " + e.getMessage(),
-          "name the file with the certificate of the provider's authority");
+          "name the file with the certificate of the provider's CA");
     }
     if (listeners(host, ClientLogin.OAUTH).isEmpty()) {
       return unused(ClientLogin.OAUTH);
     }
     return oauth.issuer().startsWith("http://")
         ? Violation.warning(
-            "the issuer is not encrypted: who can change its answers can log in as any OAuth user",
+            "the issuer does not use TLS: anyone who can change its answers can log in as any OAuth user",
             "use https")
         : null;
   }

@@ -195,7 +195,10 @@ final class ContentComparison {
               .flatMap(page -> page.keySet().stream())
               .filter(what -> what.startsWith(kind))
               .count();
-      text.append(kind.strip()).append("s: ").append(count).append(", ");
+      text.append(kind.equals(Contents.RIGHT) ? "ACL" : kind.strip())
+          .append("s: ")
+          .append(count)
+          .append(", ");
     }
     return text
         + "offsets: "

@@ -48,7 +48,7 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
         && state.hasKraftBroker()
         && !state.hasMigratingController()) {
       refuse(
-          "the brokers run with controllers, but the inventory has none that migrate",
+          "the brokers run in KRaft mode, but the inventory has no controllers that migrate",
           "only these can hand the cluster back to ZooKeeper",
           "To go back from migrating, put the role kafka-controller back, and set kafka.metadata: zookeeper. From kraft there is no way back: restore the former inventory.");
     } else if (wanted == MetadataStage.MIGRATING

@@ -47,13 +47,11 @@ public final class MigrationOutlook {
       return null;
     }
     if (stage.hasControllers()) {
-      return "Complete the migration to controllers (docs/migration.md)";
+      return "Complete the migration to KRaft (docs/migration.md)";
     }
     return from.atLeast(MigrationValidation.BRIDGE)
-        ? "Migrate to controllers (docs/migration.md)"
-        : "Upgrade to "
-            + MigrationValidation.BRIDGE
-            + ", migrate to controllers (docs/migration.md)";
+        ? "Migrate to KRaft (docs/migration.md)"
+        : "Upgrade to " + MigrationValidation.BRIDGE + ", migrate to KRaft (docs/migration.md)";
   }
 
   private static String present(MigrationState state) {
@@ -77,7 +75,7 @@ public final class MigrationOutlook {
     if (state.wanted() == MetadataStage.ZOOKEEPER) {
       return "kafka.metadata: migrating"
           + (inventory.with(Controllers.NAME).isEmpty()
-              ? ", with controllers"
+              ? ", with KRaft"
               : ", or remove the role kafka-controller");
     }
     if (state.wanted() == MetadataStage.MIGRATING || state.hasZooKeeperBroker()) {

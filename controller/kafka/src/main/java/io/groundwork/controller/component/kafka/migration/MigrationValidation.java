@@ -30,7 +30,7 @@ public final class MigrationValidation {
   static final String BRIDGE = "3.9.2";
 
   private static final String RESERVED = "reserved.broker.max.id";
-  private static final String UNSUPPORTED = " does not work with controllers";
+  private static final String UNSUPPORTED = " does not work with KRaft";
 
   /** What the brokers enforce with ZooKeeper, and the controllers without. */
   private static final Set<String> ENFORCED =
@@ -86,7 +86,7 @@ public final class MigrationValidation {
           ? null
           : new Violation(
               refusal,
-              "remove it for a cluster with controllers. One with ZooKeeper stays at "
+              "remove it for a KRaft cluster. One with ZooKeeper stays at "
                   + BRIDGE
                   + " until metadata: kraft is installed");
     }
@@ -94,8 +94,7 @@ public final class MigrationValidation {
       return settings.version().atLeast("3.3")
           ? null
           : new Violation(
-              refusal,
-              "upgrade a cluster without ZooKeeper to 3.3 or later by hand, then adopt it");
+              refusal, "upgrade a KRaft cluster to 3.3 or later by hand, then adopt it");
     }
     return settings.stage().hasControllers() && !settings.version().atLeast(BRIDGE)
         ? new Violation(
@@ -162,7 +161,7 @@ public final class MigrationValidation {
     }
     if (name.startsWith("authorizer.zookeeper.")) {
       return new Violation(
-          "rights in another ZooKeeper are not migrated",
+          "ACLs in another ZooKeeper are not migrated",
           "copy them to the cluster's own ZooKeeper, and remove this property");
     }
     boolean isOn = Boolean.parseBoolean(value);
@@ -187,7 +186,7 @@ public final class MigrationValidation {
                   "a migration needs protocol 3.9, not " + value,
                   "remove it: install then raises the protocol first");
       case "leader.imbalance.per.broker.percentage", "log.message.format.version" ->
-          Violation.warning(name + " has no effect with controllers", "remove it");
+          Violation.warning(name + " has no effect with KRaft", "remove it");
       default -> null;
     };
   }
@@ -230,7 +229,7 @@ public final class MigrationValidation {
                 + ", with the brokers' super.users and allow.everyone.if.no.acl.found"
             : value.equals(ZooKeeperClient.KRAFT_AUTHORIZER)
                 ? "the same class, with the brokers' super.users and allow.everyone.if.no.acl.found"
-                : "a class that works without ZooKeeper";
+                : "a class that works with KRaft";
     return areGiven(inventory, name)
         ? null
         : new Violation(

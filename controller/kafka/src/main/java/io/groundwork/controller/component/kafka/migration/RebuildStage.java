@@ -48,7 +48,7 @@ record RebuildStage(Brokers brokers, MigrationRecords records, MigrationState st
       return Optional.of(
           MigrationChecks.refusal(
               "the controllers have stopped, but not handed the cluster back",
-              "without a controller, the lost replicas would still count as in sync",
+              "without a controller, the lost replicas would stay in the ISR",
               "Run 'systemctl enable --now kafka-controller' on their hosts. Then rebuild with kafka.metadata: migrating."));
     }
     return leading == state.wanted() ? Optional.empty() : Optional.of(refusal(leading));

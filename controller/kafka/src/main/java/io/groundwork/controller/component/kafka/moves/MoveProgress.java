@@ -173,7 +173,7 @@ final class MoveProgress {
       return ": %s are left, and nothing is copied. Read the logs of the brokers that get the replicas. If other throttled replicas use up the %s, run the command again with a higher --throttle"
           .formatted(Format.bytes(left), throttle);
     }
-    return ": %s are left, producers add %s/s, and %s/s are copied. What a leader sends to replicas in sync counts against the throttle of %s, too. Run the command again with --throttle %dMB/s or more; a rate that you have set for a broker applies instead"
+    return ": %s are left, producers add %s/s, and %s/s are copied. What a leader sends to in-sync replicas counts against the throttle of %s, too. Run the command again with --throttle %dMB/s or more; a rate that you have set for a broker applies instead"
         .formatted(
             Format.bytes(left),
             Format.bytes(growing),

@@ -35,7 +35,7 @@ record PartitionsMoved(
   /** How far a move has come. */
   enum Stage {
     /** The replicas that stay are in sync, so the others are not needed for the data. */
-    READY("remaining replicas in sync", "partitions ready to move: %d", "lack a replica in sync"),
+    READY("remaining replicas in sync", "partitions ready to move: %d", "lack an in-sync replica"),
     /** The partition is on the intended brokers, and all of them are in sync. */
     MOVED("partitions moved", "partitions moved: %d, all replicas in sync", "still moving");
 

@@ -76,7 +76,7 @@ public final class AdvertisedNames {
 
   private static String clients(String listener) {
     return listener.equals(KafkaListeners.SCRAM)
-        ? "clients with a password"
+        ? "SASL/SCRAM clients"
         : "clients of the listener " + listener.toLowerCase(Locale.ROOT);
   }
 }

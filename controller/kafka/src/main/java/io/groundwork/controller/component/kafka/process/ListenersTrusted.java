@@ -94,7 +94,7 @@ public record ListenersTrusted(Broker broker) implements Gate {
             "listener " + bound.name() + " as " + named + ": " + expiry.why());
       }
     }
-    return new Verdict.Pass(proofs.isEmpty() ? "no encrypted listener" : String.join(", ", proofs));
+    return new Verdict.Pass(proofs.isEmpty() ? "no TLS listener" : String.join(", ", proofs));
   }
 
   /** Returns the file that clients trust; null without encryption, or with the user's keystore. */

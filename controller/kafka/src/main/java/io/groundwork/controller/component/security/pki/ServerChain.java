@@ -165,7 +165,7 @@ public record ServerChain(
       why = Objects.requireNonNullElse(e.getMessage(), why);
     }
     return new UnusableFileException(
-        file, "cannot be used with authority.crt: " + why, "show this message to your authority");
+        file, "cannot be used with authority.crt: " + why, "show this message to your CA");
   }
 
   private static void checkDates(Path file, X509Certificate certificate, String subject)

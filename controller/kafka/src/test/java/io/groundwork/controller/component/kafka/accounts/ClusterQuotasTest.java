@@ -116,6 +116,6 @@ class ClusterQuotasTest {
 
     assertThat(findings.all())
         .map(Finding::seen)
-        .containsExactly("rights that match no topic: a may READ topic ordrs");
+        .containsExactly("ACLs that match no topic: a may READ topic ordrs");
   }
 }

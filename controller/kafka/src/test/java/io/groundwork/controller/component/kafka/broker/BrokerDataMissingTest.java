@@ -84,7 +84,7 @@ class BrokerDataMissingTest {
     partition("shared", "[0,1,2]", "[0,1,2]");
     znodes.remove("/kafka/brokers/ids/2");
 
-    assertThat(missingData().why()).contains("counts this broker as in sync");
+    assertThat(missingData().why()).contains("this broker is still in the ISR");
     assertThat(missingData().action())
         .contains("run groundwork start --only kafka --limit node2, then groundwork rebuild");
   }

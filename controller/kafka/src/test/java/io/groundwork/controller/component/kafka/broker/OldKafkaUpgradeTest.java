@@ -87,7 +87,7 @@ class OldKafkaUpgradeTest {
 
     assertThat(cluster.validate(Broker.NAME).messagesWithHint())
         .containsExactly(
-            "Kafka 3.9.1 does not have SimpleAclAuthorizer [write kafka.security.authorizer.AclAuthorizer, which reads the same rights]");
+            "Kafka 3.9.1 does not have SimpleAclAuthorizer [write kafka.security.authorizer.AclAuthorizer, which reads the same ACLs]");
   }
 
   @Test

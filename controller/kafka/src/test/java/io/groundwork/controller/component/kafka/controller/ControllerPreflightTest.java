@@ -58,8 +58,7 @@ class ControllerPreflightTest {
     PlanContextBuilder kafka3 = PlanContextBuilder.threeNodes();
     kafka3.facts("node1").file(BROKER, "version=1\nnode.id=0\ncluster.id=AAA\n");
     assertThat(FindingText.problems(kafka3.preflight()))
-        .containsExactly(
-            "E node1 kafka-metadata: /var/lib/kafka has the data of a cluster without ZooKeeper");
+        .containsExactly("E node1 kafka-metadata: /var/lib/kafka has the data of a KRaft cluster");
   }
 
   @Test

@@ -36,7 +36,7 @@ class LoginValidationTest {
           security/oauth/issuer | login.example.com | the issuer is not a valid address
           security/oauth/issuer | https://a.example.com/.well-known/openid-configuration | the issuer is not a valid address
           security/oauth/issuer | https://me:word@a.example.com | the issuer is not a valid address
-          security/oauth/issuer | http://login.example.com | warning: the issuer is not encrypted
+          security/oauth/issuer | http://login.example.com | warning: the issuer does not use TLS
           security/oauth/token_endpoint | /token | token_endpoint is not a valid address
           security/oauth/audience | ' kafka' | audience or name_claim is empty
           security/oauth/authority | /nowhere.crt | oauth.authority cannot be used
@@ -53,10 +53,10 @@ class LoginValidationTest {
           kafka/listeners/realm/advertised | 10.0.0.1 | advertises no name
           kafka/listeners/sso/login | password | orders logs in with oauth, but no listener offers that
           kafka/version | 2.8.2 | needs Kafka 3.5 or later
-          kafka-controller/properties | {allow.everyone.if.no.acl.found: true} | would give rights to every token
+          kafka-controller/properties | {allow.everyone.if.no.acl.found: true} | would give access to every token
           kafka/jvm_options | [-Djava.security.krb5.conf=/x] | java.security.krb5 is set
-          kafka/properties | {allow.everyone.if.no.acl.found: true} | would give rights to every token
-          kafka/properties | {principal.builder.class: com.example.Names} | controllers might not read the names
+          kafka/properties | {allow.everyone.if.no.acl.found: true} | would give access to every token
+          kafka/properties | {principal.builder.class: com.example.Names} | controllers might not read the principals
           kafka/properties | {listener.name.sso.oauthbearer.sasl.server.callback.handler.class: a.B} | cannot be set as a property
           """)
   void aContradictionIsNamed(String path, String value, String message) throws IOException {
@@ -68,7 +68,7 @@ class LoginValidationTest {
   @CsvSource({
     "oauth, there is no provider",
     "kerberos, there is no realm",
-    "certificates, the company's authority is unknown"
+    "certificates, the company's CA is unknown"
   })
   void aListenerNeedsItsServer(String block, String message) throws IOException {
     assertThat(company.withLogins().remove(SECURITY + "/" + block).validate().messages())

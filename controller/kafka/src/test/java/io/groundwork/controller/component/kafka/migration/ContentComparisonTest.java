@@ -49,7 +49,7 @@ class ContentComparisonTest {
 
     assertThat(verdict)
         .isEqualTo(
-            new Verdict.Pass("topics: 1, settings: 0, quotas: 0, users: 0, rights: 0, offsets: 1"));
+            new Verdict.Pass("topics: 1, settings: 0, quotas: 0, users: 0, ACLs: 0, offsets: 1"));
   }
 
   @Test
@@ -144,7 +144,7 @@ class ContentComparisonTest {
   void aClusterAtTheLimitsIsComparedIn512Megabytes() throws Exception {
     assertThat(SmallHeap.run(LargestCluster.class))
         .endsWith(
-            "topics: 50000, settings: 150000, quotas: 0, users: 0, rights: 0, offsets: 2500000");
+            "topics: 50000, settings: 150000, quotas: 0, users: 0, ACLs: 0, offsets: 2500000");
   }
 
   /** Has 50,000 topics of five partitions, and ten groups that read them all. */

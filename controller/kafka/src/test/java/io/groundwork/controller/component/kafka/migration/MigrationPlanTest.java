@@ -155,7 +155,7 @@ class MigrationPlanTest {
 
     assertThat(lab.want("kraft").refusals())
         .isNotEmpty()
-        .allMatch(finding -> finding.why().contains("not all brokers run with controllers"));
+        .allMatch(finding -> finding.why().contains("not all brokers run in KRaft mode"));
   }
 
   @Test
@@ -235,7 +235,7 @@ class MigrationPlanTest {
       /hosts/node2/kafka/metadata | kraft | have different metadata
       /hosts/node2/kafka/id | 1001 | broker id 1001 is above reserved.broker.max.id
       /hosts/node2/kafka/properties | {min.insync.replicas: 1} | differ in min.insync.replicas
-      /components/kafka/properties | {control.plane.listener.name: A} | does not work with controllers
+      /components/kafka/properties | {control.plane.listener.name: A} | does not work with KRaft
       /components/kafka/properties | {inter.broker.protocol.version: 3.5} | needs protocol 3.9
       /components/kafka/properties | {zookeeper.set.acl: true} | the way back could not
       /components/kafka/properties | {create.topic.policy.class.name: a.B} | would not enforce

@@ -84,7 +84,7 @@ class ListenerCertificatesTest {
             "node2.crt is for [10.77.0.12, *.example.com], but clients of the listener office connect to k2.example.org");
     cluster.set("/hosts/node1/address", "10.77.0.99");
     assertThat(cluster.validate("kafka").messages())
-        .anyMatch(message -> message.contains("clients with a password connect to 10.77.0.99"));
+        .anyMatch(message -> message.contains("SASL/SCRAM clients connect to 10.77.0.99"));
   }
 
   @Test

@@ -318,7 +318,7 @@ class TopicChecksTest {
     kafka.topic("clicks").inSync = List.of(0, 1);
     assertThat(FindingText.errors(plan("{clicks: {min_in_sync: 3}}")))
         .map(Finding::seen)
-        .containsExactly("clicks would need 3 replicas in sync, but a partition has 2");
+        .containsExactly("clicks would need 3 in-sync replicas (ISR), but a partition has 2");
   }
 
   @Test

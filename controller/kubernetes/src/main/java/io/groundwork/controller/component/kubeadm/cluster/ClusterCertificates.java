@@ -63,7 +63,7 @@ public final class ClusterCertificates {
       String action =
           hasKeys(node)
               ? "Run install, which renews the certificates of the control plane."
-              : "Have your certificate authority renew it: its key is not on this node.";
+              : "Have your CA renew it: its key is not on this node.";
       firstDue(node, CertificateFile.RENEWED)
           .ifPresent(
               due ->
@@ -76,7 +76,7 @@ public final class ClusterCertificates {
                       .warning(
                           describe(node, due),
                           WHY,
-                          "Replace this certificate authority by hand: kubeadm cannot renew it."));
+                          "Replace this CA by hand: kubeadm cannot renew it."));
     }
   }
 

@@ -83,7 +83,7 @@ public final class ClusterPreflight {
       String first = cluster.controlPlane().name();
       check.error(
           node.name() + " is a node of another cluster than " + first,
-          "its certificate authority differs, or " + first + " is not a member of a cluster",
+          "its CA differs, or " + first + " is not a member of a cluster",
           "Correct the inventory. If the other cluster is not needed any more, run 'kubeadm reset'"
               + " on "
               + node.name()
