@@ -129,6 +129,28 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
   record SaveEtcd(String node, String file, int timeoutMillis)
       implements KubernetesQuery<Answer.Text> {}
 
+  /**
+   * Checks that etcd can do without a member: all others vote and are healthy, and are at least
+   * two.
+   *
+   * @param node the name of this node, whose etcd is asked
+   * @param member the name of the other node
+   * @param address of the other node; a member has no name before its first start
+   */
+  record EtcdWithout(String node, String member, String address, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
+
+  /**
+   * Removes a member from etcd, if it does not answer and {@link EtcdWithout} holds. Nothing
+   * changes if etcd does not list it.
+   */
+  record RemoveEtcdMember(String node, String member, String address, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text> {}
+
+  /** Resolves the name of the API server. Returns one address per line. */
+  record Addresses(String name, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
+
   /** Asks kubeadm, kubelet or kubectl in a tree on this node for its version, such as 1.34.3. */
   record ProgramVersion(String tree, String program, int timeoutMillis)
       implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}

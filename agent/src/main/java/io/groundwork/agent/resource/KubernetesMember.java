@@ -194,6 +194,9 @@ public record KubernetesMember(
       return "; the token has expired, perhaps because the clocks of the hosts differ;"
           + " run the command again, each run creates a new one";
     }
+    if (errors.contains("etcd cluster is not healthy")) {
+      return "; if this machine was reinstalled, etcd still lists it: run groundwork rebuild --host with its name";
+    }
     return KubeadmOutput.imageAdvice(errors);
   }
 

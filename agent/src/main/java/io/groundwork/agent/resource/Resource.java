@@ -63,6 +63,7 @@ public sealed interface Resource
         ClusterDns,
         ClusterFilesDeleted,
         ContainerImages,
+        EtcdDataSetAside,
         HeldPackages,
         KubeadmUpgrade,
         KubeletUpgrade,

@@ -213,6 +213,7 @@ class ResourceRulesTest {
             "/etc/kafka/host.pem",
             "/etc/kafka/authority.pem"),
         new ContainerImages("images.tar", "sha512", Tarball.sha512(PLAIN), 4),
+        new EtcdDataSetAside("/opt/before-rebuild"),
         KUBERNETES,
         new HeldPackages("kubeadm", List.of("kubectl"), "1.29.6"),
         new KubeadmUpgrade("1.28.9", "1.29.6", true, List.of()),
@@ -297,6 +298,7 @@ class ResourceRulesTest {
     unit.atStart = () -> started(machine, unit);
     machine.put("/etc/systemd/system/rival.service", "[Service]\nExecStart=/bin/true\n");
     machine.put("/var/lib/kafka-controller/meta.properties", "node.id=3000\n");
+    machine.put("/var/lib/etcd/member/snap/db", "objects");
     machine.put("/var/lib/zookeeper/myid", "1\n");
     FakeSystemd.FakeUnit rival = machine.systemd.unit("rival.service");
     rival.active = "active";

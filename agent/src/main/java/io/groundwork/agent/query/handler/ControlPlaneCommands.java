@@ -9,6 +9,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Answers queries about the servers of the control plane on this machine.
@@ -26,7 +29,6 @@ import java.util.List;
  */
 record ControlPlaneCommands(Path root, CommandRunner commands, String node, Duration limit) {
   private static final String NAMESPACE = "--namespace=kube-system";
-  private static final String PKI = "/etc/kubernetes/pki/etcd/";
   private static final String PODS =
       "{range .items[*]}{.metadata.name} {.spec.containers[0].image} {.metadata.annotations."
           + StaticPodManifest.RENEWAL
@@ -77,19 +79,7 @@ record ControlPlaneCommands(Path root, CommandRunner commands, String node, Dura
       }
     }
     try {
-      run(
-          "exec",
-          "etcd-" + node,
-          NAMESPACE,
-          "--",
-          "etcdctl",
-          "--endpoints=https://127.0.0.1:2379",
-          "--cacert=" + PKI + "ca.crt",
-          "--cert=" + PKI + "healthcheck-client.crt",
-          "--key=" + PKI + "healthcheck-client.key",
-          "snapshot",
-          "save",
-          written);
+      new EtcdCommands(commands, node, limit).run("snapshot", "save", written);
       publish(at(written), at(file));
     } finally {
       for (String rest : List.of(written, written + ".part", file + ".part")) {
@@ -97,6 +87,13 @@ record ControlPlaneCommands(Path root, CommandRunner commands, String node, Dura
       }
     }
     return new Answer.Text(file + " on " + node + ", " + Files.size(at(file)) + " bytes");
+  }
+
+  static Answer addresses(String name) throws IOException {
+    return new Answer.Text(
+        Arrays.stream(InetAddress.getAllByName(name))
+            .map(InetAddress::getHostAddress)
+            .collect(Collectors.joining("\n")));
   }
 
   /** Replaces the target in one step, also from another file system. */

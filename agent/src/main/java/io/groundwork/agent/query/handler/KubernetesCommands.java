@@ -76,6 +76,13 @@ final class KubernetesCommands {
         KubernetesQuery.SaveEtcd.class,
         (q, limit) -> new ControlPlaneCommands(root, commands, q.node(), limit).saveEtcd(q.file()));
     on(
+        KubernetesQuery.EtcdWithout.class,
+        (q, limit) -> new EtcdCommands(commands, q.node(), limit).without(q.member(), q.address()));
+    on(
+        KubernetesQuery.RemoveEtcdMember.class,
+        (q, limit) -> new EtcdCommands(commands, q.node(), limit).remove(q.member(), q.address()));
+    on(KubernetesQuery.Addresses.class, (q, limit) -> ControlPlaneCommands.addresses(q.name()));
+    on(
         KubernetesQuery.ProgramVersion.class,
         (q, limit) -> new ProgramVersions(root, commands).answer(q));
     on(

@@ -1,9 +1,12 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -14,6 +17,32 @@ import java.util.Set;
 public interface MemberRecovery {
 
   String component();
+
+  /**
+   * Returns why the member could not rejoin, however healthy the others are. It may be asked while
+   * the member still runs.
+   */
+  default Optional<Refusal> refusal() {
+    return Optional.empty();
+  }
+
+  /** Checks whether the machine's files show that it has yet to join, even if its services run. */
+  default boolean isAway(Facts own) {
+    return false;
+  }
+
+  /**
+   * Returns the phase that clears away what a former membership, or an interrupted attempt, has
+   * left on the machine. The installation is planned again afterwards.
+   */
+  default Optional<Phase> cleanup(Facts own) {
+    return Optional.empty();
+  }
+
+  /** Checks whether a resource of another host is lost with {@link #deregistrationSteps}. */
+  default boolean isLostWithRegistration(Resource resource) {
+    return false;
+  }
 
   /**
    * Returns read-only gates that pass when the other members are healthy and can do without this
@@ -28,7 +57,7 @@ public interface MemberRecovery {
   List<Gate> deregisteredGates();
 
   /** Returns the steps that make a cluster forget the member, if it does not notice by itself. */
-  default List<Step> deregistrationSteps() {
+  default List<Step> deregistrationSteps(Facts own) {
     return List.of();
   }
 

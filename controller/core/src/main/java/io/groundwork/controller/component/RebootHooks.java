@@ -20,6 +20,9 @@ public interface RebootHooks {
   default void checkReboot(
       PlanContext planContext, Host host, Supplier<Condition> condition, Findings findings) {}
 
+  /** Does the same for a host that the inventory does not give the component: it may still run. */
+  default void checkUnlistedReboot(PlanContext planContext, Host host, Findings findings) {}
+
   /**
    * Returns gates that must pass before anything on the host is drained or stopped.
    *

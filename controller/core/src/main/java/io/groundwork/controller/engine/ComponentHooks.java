@@ -36,6 +36,10 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
                     host(name),
                     () -> context.sessionPool().session(name).gatherConditions(request),
                     findings));
+    hooks(
+            context.runInputs().components().values().stream()
+                .filter(each -> !host(name).has(each.schema().name())))
+        .forEach(each -> each.checkUnlistedReboot(planContext, host(name), findings));
   }
 
   /** Returns the gates that must pass before the host is drained or its services stop. */

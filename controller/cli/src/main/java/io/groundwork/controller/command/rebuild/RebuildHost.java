@@ -13,6 +13,7 @@ import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
@@ -83,7 +84,8 @@ final class RebuildHost {
             hosts ->
                 new Rebuild(
                     new Planner(context).plan(phases(hosts), hosts),
-                    !options.acceptedLosses().isEmpty()));
+                    !options.acceptedLosses().isEmpty(),
+                    recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
     ClusterPlan plan = rebuild.plan();
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
@@ -100,7 +102,9 @@ final class RebuildHost {
     }
     // A member that an earlier rebuild has started has already joined its cluster again.
     List<MemberRecovery> away =
-        recoveries.stream().filter(r -> !serves(plan, r.component())).toList();
+        recoveries.stream()
+            .filter(r -> r.isAway(planContext.facts(host)) || !serves(plan, r.component()))
+            .toList();
     healthCheck.accept(context, away);
     Optional<Phase> mounts = MountStage.phase(planContext, Set.of(host.name()));
     if (mounts.isPresent()) {
@@ -112,23 +116,26 @@ final class RebuildHost {
     List<String> question = announcePendingEdits(context, planContext, host.name());
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
+    FormerMembership former = new FormerMembership(context, planContext, host, away);
     if (options.dryRun()) {
+      former.reportCleanup();
       plan.report(context, true);
       requireLossesAccepted(away, planContext);
       return;
     }
     review.confirm(options.consent(), question);
+    if (former.cleanUp()) {
+      run(review, new Preflight(context).refreshFacts(planContext));
+      return;
+    }
     GateRunner gateRunner = new GateRunner(context, plan.phaseList());
-    away.forEach(memberRecovery -> gateRunner.run(memberRecovery.deregistrationSteps()));
-    gateRunner.requireOpen(
-        away.stream()
-            .flatMap(memberRecovery -> memberRecovery.deregisteredGates().stream())
-            .toList());
+    former.deregister(gateRunner);
     requireLossesAccepted(away, planContext);
     context.cancellation().throwIfCancelled();
     review.forgetData(lost.all());
     keys.record();
-    new StageRunner(context, gateRunner.withTimeouts(this::timeout)).finish(plan);
+    new StageRunner(context, gateRunner.withTimeouts(this::timeout))
+        .finish(former.withRegistration(plan));
     review.recordData();
     note(
         "the host is back in its cluster: all gates (health checks) passed"
@@ -159,10 +166,11 @@ final class RebuildHost {
   }
 
   /** The installation of the one host. */
-  private record Rebuild(ClusterPlan plan, boolean deletesData) implements IntendedChange {
+  private record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway)
+      implements IntendedChange {
     @Override
     public boolean isEmpty() {
-      return !plan.hasDrift() || serves(plan);
+      return !isAway && (!plan.hasDrift() || serves(plan));
     }
 
     @Override
@@ -191,7 +199,10 @@ final class RebuildHost {
     if (all.stream().anyMatch(ClusterAccounts::changesAccounts)) {
       context.note(null, "", "rebuild leaves edits of users and ACLs to the next install");
     }
-    List<Phase> own = ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all));
+    List<Phase> own =
+        ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all)).stream()
+            .map(AppliedManifests::withoutFiles)
+            .toList();
     List<String> edits =
         ChangeSummary.of(new Planner(context).plan(new PhaseList(own), planContext));
     if (edits.isEmpty()) {

@@ -100,6 +100,8 @@ public final class RebuildOperation implements Operation {
     Optional<HostKeys.Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
       steps.requireRebuildable(Facts.NONE);
+      FormerMembership.requireRecoverable(
+          context, name, recoveries(context, all, rest, host), Facts.NONE);
       requireOthersHealthy(context, recoveries(context, all, rest, host));
       if (options.dryRun()) {
         reportWithoutLogin(
@@ -110,7 +112,9 @@ public final class RebuildOperation implements Operation {
     }
     facts.putAll(own(context, all));
     if (fresh.isEmpty()) {
-      steps.requireRebuildable(facts.getOrDefault(name, Facts.NONE));
+      Facts own = facts.getOrDefault(name, Facts.NONE);
+      steps.requireRebuildable(own);
+      FormerMembership.requireRecoverable(context, name, recoveries(context, all, rest, host), own);
     }
     Host known = withRememberedIds(context, recoveries(context, all, rest, host), host, facts);
     new RebuildHost(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.kubeadm.cluster.NodeReboot;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.fixture.FakeKubernetesCluster;
@@ -133,6 +134,25 @@ class NodeRebootOperationTest {
     scenario.forgetCancellation();
     assertThat(reboot()).isZero();
     assertThat(actions()).containsExactly("drain w1", "w1 reboots", "drain w1 ends");
+  }
+
+  @Test
+  void aNodeWhoseRoleWasDroppedDoesNotRebootWithoutADrain() {
+    cluster.set("/hosts/w1/roles", "[]");
+    cluster.facts("w1").file(NodeReboot.JOINED, "kind: Config");
+
+    assertThat(reboot()).isEqualTo(3);
+
+    assertThat(
+            PlanContextBuilder.component("hosts")
+                .requirements(cluster.inventory(), cluster.host("w1"))
+                .evidencePaths())
+        .contains(NodeReboot.JOINED);
+    assertThat(scenario.events(Event.Finding.class))
+        .filteredOn(finding -> finding.check().equals("node-drain"))
+        .extracting(Event.Finding::host)
+        .containsExactly("w1");
+    assertThat(actions()).isEmpty();
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -94,13 +95,23 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
 
   @Override
   public List<String> evidenceOnEveryHost() {
-    return List.of(KubernetesCluster.manifests());
+    return List.of(KubernetesCluster.manifests(), NodeReboot.JOINED);
   }
 
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     KubeadmPreflight.check(planContext, findings);
     checkExpiry(planContext, findings);
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return new LiveChecks() {
+      @Override
+      public void checkMembers(NodeQueries nodeQueries, Findings findings) {
+        KubeadmPreflight.checkFormerEtcd(planContext, findings);
+      }
+    };
   }
 
   @Override
@@ -152,19 +163,18 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
   }
 
   @Override
+  public void checkUnlistedReboot(PlanContext planContext, Host host, Findings findings) {
+    NodeReboot.checkUnlisted(planContext, host, findings);
+  }
+
+  @Override
   public Optional<HostDrain> drain(PlanContext planContext, Host host) {
     return NodeDrain.of(planContext, host);
   }
 
   @Override
   public MemberRecovery recovery(Inventory inventory, PlanContext rest, Host host) {
-    Optional<KubernetesCluster> cluster = KubernetesCluster.of(rest);
-    boolean isAhead =
-        cluster
-            .flatMap(each -> new ClusterUpgrade(rest, each).pendingServerVersion())
-            .filter(KubeNode.settings(host).version()::equals)
-            .isPresent();
-    return new NodeRecovery(host, cluster.orElse(null), isAhead);
+    return new NodeRecovery(host, rest);
   }
 
   @Override

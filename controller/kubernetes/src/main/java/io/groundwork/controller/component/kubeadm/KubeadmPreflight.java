@@ -1,9 +1,12 @@
 package io.groundwork.controller.component.kubeadm;
 
+import io.groundwork.agent.resource.EtcdDataSetAside;
+import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
+import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
 import io.groundwork.controller.component.kubeadm.machine.DaemonJson;
 import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
@@ -49,12 +52,28 @@ final class KubeadmPreflight {
       } else {
         one.size();
         one.ports();
-        one.leftovers();
+        one.leftovers(ControlPlaneReplacement.hasFormerData(planContext, kubeNode));
         one.runtimeFiles();
       }
     }
     DuplicateMachineIds.check(machines, findings);
     ClusterPreflight.check(planContext, machines, findings);
+  }
+
+  /** Refuses a control plane that would join with old data. Only rebuild sets them aside. */
+  static void checkFormerEtcd(PlanContext planContext, Findings findings) {
+    for (KubeNode node : KubeNode.all(planContext)) {
+      if (ControlPlaneReplacement.hasFormerData(planContext, node)) {
+        new KubeadmPreflight(findings, node)
+            .reportMissing(
+                "DirAvailable--var-lib-etcd",
+                KubernetesMember.ETCD_DATA + " contains " + EtcdDataSetAside.MEMBER,
+                "this may be data of a cluster, which Groundwork never deletes",
+                "If the machine was reinstalled, run groundwork rebuild --host "
+                    + node.name()
+                    + ". Otherwise move the data away.");
+      }
+    }
   }
 
   private HostCheck check(String name) {
@@ -159,7 +178,7 @@ final class KubeadmPreflight {
   }
 
   /** Finds files of a cluster that was removed, or of a failed init. */
-  private void leftovers() {
+  private void leftovers(boolean hasFormerEtcd) {
     for (String path : KubernetesLeftovers.files(kubeNode)) {
       if (kubeNode.has(path)) {
         reportMissing(
@@ -170,7 +189,10 @@ final class KubeadmPreflight {
       }
     }
     for (String path : KubernetesLeftovers.directories(kubeNode)) {
-      List<String> entries = KubernetesLeftovers.entries(kubeNode, path);
+      List<String> entries = new ArrayList<>(KubernetesLeftovers.entries(kubeNode, path));
+      if (hasFormerEtcd) {
+        entries.remove(EtcdDataSetAside.MEMBER); // See checkFormerEtcd.
+      }
       if (!entries.isEmpty()) {
         reportMissing(
             "DirAvailable-" + path.replace('/', '-'),

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.kubeadm.cluster.ClusterCertificates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterEdits;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
+import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
 import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
@@ -54,7 +55,11 @@ final class NodeRequirements {
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null && KubeNode.settings(host).controlPlane()) {
       requirements.data(
-          List.of(KubernetesMember.ETCD_DATA), DataDirectory.Kind.STORE, KubeNode.UNIT);
+          List.of(KubernetesMember.ETCD_DATA),
+          KubeNode.controlPlanes(inventory).size() > ControlPlaneReplacement.LEAST_OTHERS
+              ? DataDirectory.Kind.MEMBER
+              : DataDirectory.Kind.STORE,
+          KubeNode.UNIT);
     }
     if (cluster != null) {
       cluster.images().forEach(each -> requirements.archive(file("images", each)));

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -42,7 +43,13 @@ public final class WorkloadPhases {
     List<Phase> phases = new ArrayList<>(review(planContext, component, controlPlane));
     phases.add(apply(planContext, component, controlPlane, manifests, gates));
     phases.add(
-        phase(component, "Complete", controlPlane, objects(planContext, completion), List.of()));
+        phase(
+            planContext,
+            component,
+            "Complete",
+            controlPlane,
+            objects(planContext, completion),
+            List.of()));
     return phases;
   }
 
@@ -60,17 +67,19 @@ public final class WorkloadPhases {
       List<Gate> gates) {
     List<Resource> resources = new ArrayList<>(List.of(directory()));
     manifests.forEach(manifest -> resources.addAll(objects(planContext, manifest)));
-    return phase(component, "Apply", controlPlane, resources, gates);
+    return phase(planContext, component, "Apply", controlPlane, resources, gates);
   }
 
   /** Returns a phase with these resources on the control plane node. */
   public static Phase phase(
+      PlanContext planContext,
       String component,
       String title,
       Host controlPlane,
       List<Resource> resources,
       List<Gate> gates) {
-    return new Phase(component, title, Map.of(controlPlane.name(), resources)).withGates(gates);
+    Phase phase = new Phase(component, title, Map.of(controlPlane.name(), resources));
+    return AppliedManifests.alsoOnFutureFirst(planContext, phase.withGates(gates));
   }
 
   /** Checks whether the control plane has the manifest of a workload from an earlier run. */

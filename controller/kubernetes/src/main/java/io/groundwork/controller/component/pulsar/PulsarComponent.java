@@ -200,7 +200,7 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
             INITIALIZATION));
     PulsarPods pods = new PulsarPods(controlPlane.name(), settings.namespace());
     return WorkloadPhases.phase(
-        NAME, "Release", controlPlane, resources, gates(pods, placement, values));
+        planContext, NAME, "Release", controlPlane, resources, gates(pods, placement, values));
   }
 
   private static Resource labels(Host host, PulsarSettings settings) {

@@ -63,7 +63,7 @@ public final class ClusterEdits {
     network(SERVICES, "service_network", cluster.settings().serviceNetwork());
     network(PODS, "pod_network", cluster.settings().podNetwork());
     podsOfNode();
-    value(ENDPOINT)
+    endpoint(node)
         .filter(present -> !present.equals(cluster.endpoint()))
         .ifPresent(
             present ->
@@ -75,6 +75,11 @@ public final class ClusterEdits {
                     "only nodes that join use the new one, and it must be in the certificates of the"
                         + " API servers",
                     "Set kubeadm.cluster.endpoint: " + present + "."));
+  }
+
+  /** Returns HOST:PORT at which a control plane asks the API server. */
+  static Optional<String> endpoint(KubeNode node) {
+    return value(node, ENDPOINT);
   }
 
   private void identity(String name) {
@@ -99,7 +104,7 @@ public final class ClusterEdits {
 
   /** A cluster with IPv4 and IPv6 has two networks, of which the inventory can name one. */
   private void network(String argument, String setting, Cidr wanted) {
-    value(argument)
+    value(node, argument)
         .filter(present -> Arrays.stream(present.split(",")).noneMatch(each -> is(each, wanted)))
         .ifPresent(
             present ->
@@ -119,14 +124,15 @@ public final class ClusterEdits {
   }
 
   private void podsOfNode() {
-    Optional<String> present = content(PLUGINS).flatMap(text -> JsonField.first("subnet", text));
+    Optional<String> present =
+        content(node, PLUGINS).flatMap(text -> JsonField.first("subnet", text));
     Cidr wanted = PodSubnet.of(cluster.settings(), node.host());
     if (!cluster.settings().usesRoutes()) {
       if (present.isPresent()) {
         otherPodNetwork("routes between the nodes", "a manifest", "Remove");
       }
     } else if (present.isEmpty()) {
-      if (value(ALLOCATES).equals(Optional.of("true"))) {
+      if (value(node, ALLOCATES).equals(Optional.of("true"))) {
         otherPodNetwork("a manifest", "none", "Restore");
       }
     } else if (wanted != null && !is(present.get(), wanted)) {
@@ -149,7 +155,7 @@ public final class ClusterEdits {
   }
 
   private Optional<String> joinedName() {
-    return content(KUBELET).flatMap(ClusterEdits::subject).flatMap(name -> group(NODE, name));
+    return content(node, KUBELET).flatMap(ClusterEdits::subject).flatMap(name -> group(NODE, name));
   }
 
   private static Optional<String> subject(String certificates) {
@@ -171,14 +177,14 @@ public final class ClusterEdits {
   }
 
   /** Returns the rest of the last line that begins with the text after # in the path. */
-  private Optional<String> value(String evidence) {
+  private static Optional<String> value(KubeNode node, String evidence) {
     int beginning = evidence.length() - evidence.indexOf('#') - 1;
-    return content(evidence)
+    return content(node, evidence)
         .flatMap(text -> text.lines().reduce((first, last) -> last))
         .map(line -> line.substring(beginning).strip());
   }
 
-  private Optional<String> content(String path) {
+  private static Optional<String> content(KubeNode node, String path) {
     return Optional.ofNullable(node.facts().files().get(path)).map(FileFact::content);
   }
 }

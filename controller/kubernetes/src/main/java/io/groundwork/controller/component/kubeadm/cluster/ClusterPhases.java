@@ -76,14 +76,15 @@ public final class ClusterPhases {
     }
     Gate joined = new NodesReady(first.name(), nodes, true);
     phases.add(phase("Join", present(cluster.workers()), this::member, List.of(joined)));
-    phases.add(
+    Phase network =
         phase(
             "Network",
             nodes,
             this::network,
             List.of(
                 new NodesReady(first.name(), nodes, false),
-                new PodsConnected(first.name(), nodes, node(first).sandboxImage()))));
+                new PodsConnected(first.name(), nodes, node(first).sandboxImage())));
+    phases.add(AppliedManifests.alsoOnFutureFirst(planContext, network));
     return phases;
   }
 

@@ -37,10 +37,15 @@ public record KubernetesCluster(
 
   /**
    * Returns the cluster; empty as above. Control planes that are members already, and can be
-   * reached, come first: a new one must join them, whatever its name is.
+   * reached, come first: a new one must join them, whatever its name is. So must one whose join was
+   * interrupted.
    */
   public static Optional<KubernetesCluster> of(PlanContext planContext) {
-    Comparator<Host> membersFirst = Comparator.comparing(host -> !isMember(planContext, host));
+    Comparator<Host> membersFirst =
+        Comparator.<Host, Boolean>comparing(host -> !isMember(planContext, host))
+            .thenComparing(
+                host ->
+                    isMember(planContext, host) && KubeNode.of(planContext, host).isInterrupted());
     return of(planContext.inventory(), membersFirst.thenComparing(BY_NAME));
   }
 

@@ -8,7 +8,25 @@ import io.groundwork.inventory.Host;
 
 /** Names what the reboot of a Kubernetes node interrupts. */
 public final class NodeReboot {
+  /** Requests one line of the kubelet's file, which may also hold the key of a foreign cluster. */
+  public static final String JOINED = KubeNode.MEMBER + "#kind:";
+
   private NodeReboot() {}
+
+  /** Refuses a machine that is a node, although the inventory does not give it the role. */
+  public static void checkUnlisted(PlanContext planContext, Host host, Findings findings) {
+    if (planContext.facts(host).files().containsKey(JOINED)) {
+      new HostCheck(findings, host.name(), "node-drain")
+          .error(
+              "it is a node of a Kubernetes cluster ("
+                  + KubeNode.MEMBER
+                  + " exists), but lacks the role kubeadm",
+              "Groundwork cannot drain it, so its pods would end without regard for the others",
+              "Put the role back, or leave the machine out: --limit '!"
+                  + host.name()
+                  + "'. If it has left its cluster, run 'kubeadm reset' on it.");
+    }
+  }
 
   public static void check(PlanContext planContext, Host host, Findings findings) {
     KubeNode node = KubeNode.of(planContext, host);

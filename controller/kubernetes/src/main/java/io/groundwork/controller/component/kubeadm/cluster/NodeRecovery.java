@@ -1,26 +1,30 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.KubernetesNodeLabels;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
- * Brings a worker back into the cluster after its machine was reinstalled. The cluster forgets the
- * old node first.
+ * Brings a node back into the cluster after its machine was reinstalled. The cluster forgets the
+ * old node first. A control plane also needs its {@link ControlPlaneReplacement}.
  *
- * @param rest the cluster without the host; null if Groundwork creates none, or no other control
- *     plane is left
- * @param isAhead whether the host would get a version that the control planes do not have yet
+ * @param rest the context without the host
  */
-public record NodeRecovery(Host host, @Nullable KubernetesCluster rest, boolean isAhead)
-    implements MemberRecovery {
+public record NodeRecovery(Host host, PlanContext rest) implements MemberRecovery {
+  static final String REFUSED = "cannot rejoin its Kubernetes cluster";
 
   @Override
   public String component() {
@@ -28,20 +32,65 @@ public record NodeRecovery(Host host, @Nullable KubernetesCluster rest, boolean 
   }
 
   @Override
+  public Optional<Refusal> refusal() {
+    if (!hasCluster()) {
+      return Optional.empty();
+    }
+    return replacement().flatMap(ControlPlaneReplacement::refusal).or(this::pendingUpgrade);
+  }
+
+  /** A kubelet must not be newer than an API server. */
+  private Optional<Refusal> pendingUpgrade() {
+    return new ClusterUpgrade(rest, cluster())
+        .pendingServerVersion()
+        .filter(KubeNode.settings(host).version()::equals)
+        .map(
+            version ->
+                new Refusal(
+                    REFUSED,
+                    "with " + version + ", the node would be newer than a control plane",
+                    "Nothing was changed. Set its kubeadm.version to the former version, bring it back, and then continue the upgrade."));
+  }
+
+  @Override
   public List<Gate> othersHealthyGates() {
-    return isAhead && !KubeNode.settings(host).controlPlane()
-        ? List.of(new UpgradePending(host.name()))
-        : removalGates();
+    return refusal()
+        .map(
+            each ->
+                List.<Gate>of(
+                    new Refused(host.name(), "node can rejoin", each.why() + ". " + each.next())))
+        .or(() -> replacement().map(ControlPlaneReplacement::gates))
+        .orElseGet(this::removalGates);
   }
 
   @Override
   public List<Gate> removalGates() {
-    if (KubeNode.settings(host).cluster() == null) {
+    if (!hasCluster()) {
       return List.of();
     }
-    return rest == null || KubeNode.settings(host).controlPlane()
-        ? List.of(new ControlPlaneLost(host.name()))
-        : List.of(new ControlPlaneReady(rest.controlPlane()));
+    return List.of(
+        isControlPlane()
+            ? new Refused(
+                host.name(),
+                "worker",
+                host.name()
+                    + " ran a control plane of the Kubernetes cluster, and only workers can be removed;"
+                    + " run 'etcdctl member remove' and 'kubectl delete node', and delete it from the inventory")
+            : new ControlPlaneReady(cluster().controlPlane()));
+  }
+
+  @Override
+  public boolean isAway(Facts own) {
+    return hasCluster()
+        && (!KubeNode.of(host, own).isMember()
+            || (isControlPlane() && ControlPlaneReplacement.isBroken(KubeNode.of(host, own))));
+  }
+
+  @Override
+  public Optional<Phase> cleanup(Facts own) {
+    return isControlPlane()
+        ? ControlPlaneReplacement.cleanup(KubeNode.of(host, own))
+        : Optional.empty();
   }
 
   @Override
@@ -49,11 +98,21 @@ public record NodeRecovery(Host host, @Nullable KubernetesCluster rest, boolean 
     return List.of();
   }
 
+  /** Returns none once the machine has joined again: its kubelet registers only when it starts. */
   @Override
-  public List<Step> deregistrationSteps() {
-    return rest == null
-        ? List.of()
-        : List.of(new WorkerExit.NodeRemoved(rest.controlPlane().name(), host, true));
+  public List<Step> deregistrationSteps(Facts own) {
+    List<Step> steps = new ArrayList<>();
+    if (isAway(own)) {
+      replacement().ifPresent(each -> steps.add(each.memberRemoved()));
+      steps.add(new WorkerExit.NodeRemoved(cluster().controlPlane().name(), host, true));
+    }
+    return steps;
+  }
+
+  @Override
+  public boolean isLostWithRegistration(Resource resource) {
+    return resource instanceof KubernetesNodeLabels labels
+        && labels.node().equals(KubeNode.nodeName(host));
   }
 
   /** Returns the same host, because nodes have no ids. */
@@ -62,42 +121,36 @@ public record NodeRecovery(Host host, @Nullable KubernetesCluster rest, boolean 
     return known;
   }
 
-  /** Returns none, because the data of the cluster are on the control planes. */
+  /** Returns none, because the other control planes have the data of the cluster. */
   @Override
   public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
     return List.of();
   }
 
-  /** Never passes: a kubelet must not be newer than an API server. */
-  private record UpgradePending(String controlPlane) implements ClusterGate {
-    @Override
-    public String name() {
-      return "control planes upgraded";
-    }
-
-    @Override
-    public Verdict check(NodeQueries nodeQueries) {
-      return new Verdict.Never(
-          "the worker would be newer than a control plane; set its kubeadm.version to the former"
-              + " version, rebuild it, and then continue the upgrade");
-    }
+  /** Returns false if Groundwork only prepares the machine. */
+  private boolean hasCluster() {
+    return KubeNode.settings(host).cluster() != null;
   }
 
-  /** Never passes: kubeadm cannot bring back a control plane without manual steps. */
-  private record ControlPlaneLost(String controlPlane) implements ClusterGate {
+  private boolean isControlPlane() {
+    return hasCluster() && KubeNode.settings(host).controlPlane();
+  }
 
-    @Override
-    public String name() {
-      return "worker";
-    }
+  private KubernetesCluster cluster() {
+    return KubernetesCluster.of(rest).orElseThrow();
+  }
 
+  private Optional<ControlPlaneReplacement> replacement() {
+    return isControlPlane()
+        ? Optional.of(ControlPlaneReplacement.of(rest, host))
+        : Optional.empty();
+  }
+
+  /** Never passes. */
+  private record Refused(String controlPlane, String name, String why) implements ClusterGate {
     @Override
     public Verdict check(NodeQueries nodeQueries) {
-      return new Verdict.Never(
-          controlPlane
-              + " ran a control plane of the Kubernetes cluster, and only workers can be rebuilt;"
-              + " restore its etcd from a backup, or remove it from etcd and the cluster, and add it"
-              + " again under another name");
+      return new Verdict.Never(why);
     }
   }
 }

@@ -44,9 +44,12 @@ public record KubeNode(
   }
 
   public static KubeNode of(PlanContext planContext, Host host) {
+    return of(host, planContext.facts(host));
+  }
+
+  public static KubeNode of(Host host, Facts facts) {
     KubeadmSettings settings = settings(host);
-    return new KubeNode(
-        host, settings, KubernetesMinorVersion.known(settings.version()), planContext.facts(host));
+    return new KubeNode(host, settings, KubernetesMinorVersion.known(settings.version()), facts);
   }
 
   /** Returns the nodes that take part in the run, in the order of the inventory. */

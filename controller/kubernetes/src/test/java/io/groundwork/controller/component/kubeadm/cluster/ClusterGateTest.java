@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.PodConnections;
@@ -107,7 +108,7 @@ class ClusterGateTest {
   void theClusterForgetsAWorkerBeforeItIsRebuilt() {
     assertThat(recovery("w1").othersHealthyGates())
         .allMatch(gate -> gate.check(kubernetes) instanceof Verdict.Pass);
-    assertThat(recovery("w1").deregistrationSteps())
+    assertThat(recovery("w1").deregistrationSteps(Facts.NONE))
         .allMatch(step -> step.run(kubernetes) instanceof Verdict.Pass);
     assertThat(kubernetes.queries(KubernetesQuery.RemoveNode.class))
         .singleElement()
@@ -115,10 +116,11 @@ class ClusterGateTest {
   }
 
   @Test
-  void aControlPlaneCannotBeRebuilt() {
+  void theOnlyControlPlaneCannotBeRebuilt() {
     assertThat(recovery("cp1").othersHealthyGates())
         .singleElement()
-        .satisfies(gate -> assertThat(gate.check(kubernetes).why()).contains("only workers"));
+        .satisfies(
+            gate -> assertThat(gate.check(kubernetes).why()).contains("no other control plane"));
     cluster.remove("/components/kubeadm/cluster");
     assertThat(recovery("cp1").othersHealthyGates()).isEmpty();
   }
