@@ -593,6 +593,27 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <!-- target/groundwork.cdx.json: the components of all modules that a release contains. -->
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>components</id>
+                <phase>prepare-package</phase>
+                <goals><goal>makeAggregateBom</goal></goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <outputName>groundwork.cdx</outputName>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <excludeArtifactId>groundwork-lab,groundwork-explorer,tarballs,jdk-tarball,kafka-tarball,zookeeper-tarball</excludeArtifactId>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>
