@@ -126,9 +126,10 @@ name_nodes() {
   for ((i = 1; i <= setting[count]; i++)); do nodes+=("node$i"); done
 }
 
-# node_family NODE: the families are dealt out in turn.
+# node_family NODE: the families are dealt out in turn, unless the node was reimaged as another.
 node_family() {
   local all
+  if [ -f "$state/nodes/$1/family" ]; then cat "$state/nodes/$1/family"; return; fi
   IFS=, read -ra all <<<"${setting[family]}"
   echo "${all[$(((${1#node} - 1) % ${#all[@]}))]}"
 }

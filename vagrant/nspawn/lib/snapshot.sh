@@ -24,6 +24,7 @@ snapshot_make() {
     mv "$dir/upper" "$snapshot.making/$node/upper"
     ! is_kubernetes "$node" || mv "$dir/containerd" "$dir/kubelet" "$snapshot.making/$node"
     cp "$dir/host_key.pub" "$snapshot.making/$node/host_key.pub"
+    [ ! -f "$dir/family" ] || cp "$dir/family" "$snapshot.making/$node"
     printf '%s%s' "$snapshot/$node/upper" "$([ ! -f "$dir/layers" ] || printf ':%s' "$(cat "$dir/layers")")" >"$snapshot.making/$node/layers"
     cp "$snapshot.making/$node/layers" "$dir/layers"
   done
@@ -46,7 +47,8 @@ snapshot_restore() {
       setting[count]=$((setting[count] - 1))
       continue
     fi
-    rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/containerd" "$dir/kubelet"
+    rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/containerd" "$dir/kubelet" "$dir/family"
+    [ ! -f "$snapshot/$node/family" ] || cp "$snapshot/$node/family" "$dir"
     cp "$snapshot/$node/host_key.pub" "$snapshot/$node/layers" "$dir"
   done
   settings_write

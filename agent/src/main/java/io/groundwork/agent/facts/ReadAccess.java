@@ -48,6 +48,16 @@ public record ReadAccess(boolean isPossible, List<Integer> groups) {
                 .toList());
   }
 
+  /** Returns the files that exist among those for which it was asked. */
+  public static List<String> files(Facts facts) {
+    return facts.files().keySet().stream()
+        .filter(ReadAccess::isRequest)
+        .map(request -> request.substring(request.indexOf('/')))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   static boolean isRequest(String evidence) {
     return evidence.startsWith(REQUEST);
   }

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.node.MachineLayout;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -110,4 +111,7 @@ public sealed interface HostAnswer extends Answer {
    */
   record Command(boolean isRunning, @Nullable Integer exitCode, String output)
       implements HostAnswer {}
+
+  /** Where the system and the data lie. */
+  record Surveyed(MachineLayout layout) implements HostAnswer {}
 }

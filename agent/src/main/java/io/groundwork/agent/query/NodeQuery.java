@@ -20,6 +20,7 @@ public sealed interface NodeQuery<A extends Answer>
         PluginScan,
         LoginQuery,
         RebootQuery,
+        ReinstallQuery,
         MigrationQuery,
         MirrorQuery,
         QuotaQuery,

@@ -79,7 +79,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
     makeMountPoint(node, path);
     if (now.has("fstab")) {
-      addToFstab(node, "UUID=" + uuid, path, "xfs");
+      addToFstab(node, "UUID=" + uuid, path, "xfs", FstabMounts.OPTIONS);
     }
     if (now.has("mounted")) {
       CheckedCommand.run(node, List.of("mount", path));
@@ -94,9 +94,10 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
   }
 
-  static void addToFstab(Node node, String source, String path, String type) throws IOException {
+  static void addToFstab(Node node, String source, String path, String type, String options)
+      throws IOException {
     PathStatus seen = node.stat(FSTAB);
-    String text = FstabMounts.with(fstab(node), source, path, type);
+    String text = FstabMounts.with(fstab(node), source, path, type, options);
     int mode = seen == null ? 0644 : seen.mode();
     node.write(FSTAB, text.getBytes(StandardCharsets.UTF_8), 0, 0, mode);
     Systemctl.reload(node);

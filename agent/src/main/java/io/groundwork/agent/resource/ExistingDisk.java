@@ -19,8 +19,12 @@ import java.util.stream.Stream;
  *
  * @param source UUID=... or LABEL=...
  * @param path the mount point
+ * @param options for a new line in /etc/fstab
  */
-public record ExistingDisk(String source, String path) implements Resource {
+public record ExistingDisk(String source, String path, String options) implements Resource {
+  public ExistingDisk(String source, String path) {
+    this(source, path, FstabMounts.OPTIONS);
+  }
 
   /** Says why the file system cannot be mounted. */
   public static final class Obstacle extends IOException {
@@ -67,7 +71,7 @@ public record ExistingDisk(String source, String path) implements Resource {
     DataDisk.makeMountPoint(node, path);
     if (!found.bootMounts().contains(path)) {
       String name = source.startsWith("UUID=") ? "UUID=" + found.uuid() : source;
-      DataDisk.addToFstab(node, name, path, found.type());
+      DataDisk.addToFstab(node, name, path, found.type(), options);
     }
     if (!found.mounts().contains(path)) {
       CheckedCommand.run(node, List.of("mount", path));

@@ -82,6 +82,7 @@ public sealed interface Resource
         ServiceRestarted,
         RecordedData,
         Repository,
+        RestoredUser,
         ServiceStopped,
         SeLinux,
         Service,

@@ -86,6 +86,10 @@ public record User(String name, String group, String home, List<String> data) im
     }
     Integer uid = DataOwner.of(node, data);
     refuseTaken(node, uid);
+    create(node, uid);
+  }
+
+  void create(Node node, @Nullable Integer uid) throws IOException {
     List<String> argv = new ArrayList<>(List.of("useradd", "-r", "-M", "-g", group, "-d", home));
     argv.addAll(List.of("-s", AccountTools.noLogin(node)));
     if (uid != null) {

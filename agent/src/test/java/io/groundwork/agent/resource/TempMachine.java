@@ -238,7 +238,7 @@ public final class TempMachine implements CommandRunner {
         former.end();
         yield new CommandResult(0, "");
       }
-      case "groupadd", "useradd", "usermod", "userdel", "groupdel" -> {
+      case "groupadd", "useradd", "usermod", "groupmod", "userdel", "groupdel" -> {
         List<String> inside = new ArrayList<>(argv);
         inside.addAll(1, List.of("-P", root.toString()));
         yield new SystemCommands().run(limit, inside);

@@ -19,6 +19,7 @@ import io.groundwork.agent.query.NfsMountStates;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.FormerMemberSearch;
 import io.groundwork.agent.resource.TrialInstallation;
@@ -84,6 +85,7 @@ public final class QueryHandler implements AutoCloseable {
         FormerMembers.Query.class,
         q -> FormerMemberSearch.answer(q, new LiveView().withQueries(this::answer)));
     on(RebootQuery.class, q -> new RebootQueries(ROOT, new SystemCommands()).answer(q));
+    on(ReinstallQuery.class, q -> new ReinstallQueries(ROOT, new SystemCommands()).answer(q));
     on(
         FormerProcesses.Query.class,
         q -> new FormerProcessFinder(ROOT, new SystemCommands()).answer());

@@ -2,10 +2,14 @@ package io.groundwork.agent.resource.system;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and adds mounts in the text of /etc/fstab. All other lines are kept. */
 public final class FstabMounts {
+
+  /** With nofail, the system still boots if the disk is missing. */
+  public static final String OPTIONS = "noatime,nofail";
 
   private FstabMounts() {}
 
@@ -14,11 +18,20 @@ public final class FstabMounts {
    * mounts anything there.
    */
   public static @Nullable String source(String fstab, String path) {
+    return field(fstab, path, 0);
+  }
+
+  /** Returns the options of the line for the path; {@link #OPTIONS} if there is none. */
+  public static String options(String fstab, String path) {
+    return Objects.requireNonNullElse(field(fstab, path, 3), OPTIONS);
+  }
+
+  private static @Nullable String field(String fstab, String path, int index) {
     for (String line : fstab.split("\n", -1)) {
       List<String> words = words(line);
-      if (words.size() > 1
+      if (words.size() > Math.max(1, index)
           && words.get(1).replace("\\040", " ").replaceFirst("(?<=.)/+$", "").equals(path)) {
-        return words.get(0);
+        return words.get(index);
       }
     }
     return null;
@@ -29,11 +42,18 @@ public final class FstabMounts {
    *
    * @param source UUID=... or LABEL=... of the file system to mount on the path
    */
-  public static String with(String fstab, String source, String path, String type) {
+  public static String with(String fstab, String source, String path, String type, String options) {
     String end = fstab.isEmpty() || fstab.endsWith("\n") ? "" : "\n";
     return fstab
         + end
-        + String.join("\t", source.replace(" ", "\\040"), path, type, "noatime,nofail", "0", "0\n");
+        + String.join(
+            "\t",
+            source.replace(" ", "\\040"),
+            path.replace(" ", "\\040"),
+            type,
+            options,
+            "0",
+            "0\n");
   }
 
   private static List<String> words(String line) {

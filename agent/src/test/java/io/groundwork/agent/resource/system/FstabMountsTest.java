@@ -19,7 +19,9 @@ class FstabMountsTest {
 
   @Test
   void addingALineKeepsTheOthers() {
-    assertThat(FstabMounts.with("UUID=1 / ext4 defaults 0 1", "UUID=1-2", "/data", "xfs"))
+    assertThat(
+            FstabMounts.with(
+                "UUID=1 / ext4 defaults 0 1", "UUID=1-2", "/data", "xfs", FstabMounts.OPTIONS))
         .isEqualTo("UUID=1 / ext4 defaults 0 1\nUUID=1-2\t/data\txfs\tnoatime,nofail\t0\t0\n");
   }
 }

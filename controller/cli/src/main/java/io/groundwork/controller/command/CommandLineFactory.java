@@ -21,6 +21,7 @@ import io.groundwork.controller.command.lab.LabCommand;
 import io.groundwork.controller.command.mirror.FailoverCommand;
 import io.groundwork.controller.command.reboot.RebootCommand;
 import io.groundwork.controller.command.rebuild.RebuildCommand;
+import io.groundwork.controller.command.reinstall.ReinstallCommand;
 import io.groundwork.controller.command.remove.RemoveCommand;
 import io.groundwork.controller.command.reset.ResetCommand;
 import io.groundwork.controller.command.status.StatusCommand;
@@ -126,6 +127,7 @@ public final class CommandLineFactory {
       case "console" -> new ConsoleCommand();
       case "restart" -> new RestartCommand();
       case "reboot" -> new RebootCommand();
+      case "reinstall" -> new ReinstallCommand();
       case "stop" -> new StopCommand();
       case "start" -> new StartCommand();
       case "rebalance" -> new RebalanceCommand();

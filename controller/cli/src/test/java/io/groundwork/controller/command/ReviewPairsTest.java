@@ -52,6 +52,7 @@ class ReviewPairsTest {
           "start",
           "stop",
           "reboot",
+          "reinstall",
           "rebalance",
           "remove",
           "failover",
@@ -85,6 +86,7 @@ class ReviewPairsTest {
   private static final Set<ChangingCommand> WITHOUT_ONLY =
       EnumSet.of(
           ChangingCommand.REBOOT,
+          ChangingCommand.REINSTALL,
           ChangingCommand.REMOVE_MIRROR,
           ChangingCommand.FAILOVER,
           ChangingCommand.REMOVE_HOST,
@@ -272,6 +274,10 @@ class ReviewPairsTest {
     if (check != ReviewCheck.CLUSTER && !isRejected) {
       assertThat(hosts.run.events(Finding.class))
           .filteredOn(each -> each.check().equals("older-inventory"))
+          // The rebuild of each reinstalled host adds what it takes back.
+          .filteredOn(
+              each ->
+                  command != ChangingCommand.REINSTALL || !each.why().startsWith("this run takes"))
           .hasSize(age == Age.OLDER ? 1 : 0);
     }
   }

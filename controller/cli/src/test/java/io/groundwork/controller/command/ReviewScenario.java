@@ -24,6 +24,10 @@ import io.groundwork.controller.command.reboot.RebootOptions;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
+import io.groundwork.controller.command.reinstall.Installer;
+import io.groundwork.controller.command.reinstall.NewHostKeys;
+import io.groundwork.controller.command.reinstall.ReinstallOperation;
+import io.groundwork.controller.command.reinstall.ReinstallOptions;
 import io.groundwork.controller.command.remove.DataDeletionConsent;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.remove.RemoveOperation.RemoveOptions;
@@ -204,6 +208,7 @@ final class ReviewScenario {
       case REBOOT ->
           new RebootOperation(
               new RebootOptions(null, false, Duration.ofMinutes(1), dryRun, consent));
+      case REINSTALL -> reinstall(consent);
       case REBALANCE ->
           new RebalanceOperation(
               new RebalanceOperation.RebalanceOptions(
@@ -246,5 +251,20 @@ final class ReviewScenario {
 
   List<String> changes() {
     return run.journal.of(" apply ");
+  }
+
+  private Operation reinstall(UserConsent consent) {
+    FakeHostKeys kept = new FakeHostKeys();
+    kept.known = FakeHostKeys.NEW;
+    Installer installer =
+        (environment, timeout, cancellation) -> {
+          String host = environment.get("GROUNDWORK_HOST");
+          node(host).facts.machineId("new-" + host);
+          return Optional.empty();
+        };
+    return new ReinstallOperation(
+        new ReinstallOptions(
+            dryRun ? null : installer, Duration.ofMinutes(1), false, null, consent),
+        new NewHostKeys(kept, Map.of(), run.cache));
   }
 }

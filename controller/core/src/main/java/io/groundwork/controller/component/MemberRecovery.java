@@ -89,6 +89,11 @@ public interface MemberRecovery {
    */
   List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries);
 
+  /** Says what the others could not give back if the running member lost its disk now. */
+  default Optional<String> soleData(NodeQueries nodeQueries) {
+    return Optional.empty();
+  }
+
   /**
    * Describes lost data.
    *

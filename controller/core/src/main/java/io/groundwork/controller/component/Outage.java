@@ -16,11 +16,22 @@ public record Outage(Kind kind, List<Host> hosts, List<Component> uninstalled) {
      */
     STOP,
     REBOOT,
+    REINSTALL,
     /** The machines are gone already, and the command gives them up. */
     GONE,
     UNINSTALL,
     /** Components are uninstalled, and their data are deleted. */
-    DELETION
+    DELETION;
+
+    /** Checks whether the machines go down, and come back with their storage. */
+    public boolean isTemporary() {
+      return this == REBOOT || this == REINSTALL;
+    }
+
+    /** Says what a machine does during a temporary outage. */
+    public String activity() {
+      return this == REBOOT ? "reboots" : "is reinstalled";
+    }
   }
 
   /** Returns an outage in which nothing is uninstalled. */

@@ -33,6 +33,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -197,6 +198,8 @@ public class FakeComponent implements Component, StorageProvider {
     public final List<DataLoss> dataLosses = new ArrayList<>();
     private final String component;
 
+    public @Nullable String soleData;
+
     private FakeRecovery(String component) {
       this.component = component;
     }
@@ -229,6 +232,11 @@ public class FakeComponent implements Component, StorageProvider {
     @Override
     public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
       return dataLosses;
+    }
+
+    @Override
+    public Optional<String> soleData(NodeQueries nodeQueries) {
+      return Optional.ofNullable(soleData);
     }
   }
 

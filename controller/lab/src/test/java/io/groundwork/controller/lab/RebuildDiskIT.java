@@ -1,12 +1,10 @@
 package io.groundwork.controller.lab;
 
+import static io.groundwork.controller.lab.LoopDisks.here;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,13 +21,6 @@ class RebuildDiskIT {
 
   RebuildDiskIT(Lab lab) {
     this.lab = lab;
-  }
-
-  private static String here(String script, Object argument) {
-    return RunningCommand.start(Map.of(), List.of("bash", "-euc", script, argument.toString()))
-        .await(Duration.ofMinutes(2))
-        .expectExit(0)
-        .text();
   }
 
   @Test

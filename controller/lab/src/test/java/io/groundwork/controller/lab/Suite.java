@@ -23,6 +23,9 @@ public final class Suite {
   /** Rounds of reboots. */
   static final String REBOOTS = "reboots";
 
+  /** A new operating system under a running cluster. */
+  static final String REINSTALL = "reinstall";
+
   /** Edits of the inventory of a running cluster, and the values in force. */
   static final String SETTINGS = "settings";
 

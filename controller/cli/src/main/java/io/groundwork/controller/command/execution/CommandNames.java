@@ -18,6 +18,7 @@ public final class CommandNames {
           "console",
           "restart",
           "reboot",
+          "reinstall",
           "stop",
           "start",
           "rebalance",

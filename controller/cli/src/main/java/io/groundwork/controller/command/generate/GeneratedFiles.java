@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
  * Writes generated files to the directory that the user gives. It replaces only files that
  * Groundwork wrote.
  */
-final class GeneratedFiles {
+public final class GeneratedFiles {
   private static final String MARK = "Written by Groundwork";
 
   @Option(
@@ -32,6 +32,11 @@ final class GeneratedFiles {
 
   /** Writes a file, whose text has the mark, and returns its path. */
   Path write(String name, String text, boolean isSecret) {
+    return write(directory, name, text, isSecret);
+  }
+
+  /** Does the same for a command whose directory is optional. */
+  public static Path write(String directory, String name, String text, boolean isSecret) {
     try {
       Path file = Files.createDirectories(Path.of(directory)).resolve(name);
       if (Files.exists(file) && !Files.readString(file).contains(MARK)) {

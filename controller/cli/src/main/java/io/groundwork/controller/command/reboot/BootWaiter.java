@@ -17,7 +17,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Opens sessions with machines that are shutting down or booting, as soon as they are up. */
-final class BootWaiter {
+public final class BootWaiter {
   /** Short, because a wrong address or a dead machine looks the same. */
   private static final Duration AT_START = Duration.ofMinutes(1);
 
@@ -31,7 +31,7 @@ final class BootWaiter {
   private final Duration timeout;
   private final Ticker ticker;
 
-  BootWaiter(RunContext context, Duration timeout) {
+  public BootWaiter(RunContext context, Duration timeout) {
     this.context = context;
     this.timeout = timeout;
     this.ticker = context.runInputs().ticker();
@@ -90,7 +90,8 @@ final class BootWaiter {
             ExitCodes.UNREACHABLE));
   }
 
-  private Session connect(Host host, @Nullable String formerBoot) {
+  /** Opens a session, unless the machine is shutting down or still has that boot id. */
+  public Session connect(Host host, @Nullable String formerBoot) {
     Session session = context.runInputs().connector().open(host);
     try {
       QueryResult<HostAnswer.Boot> boot =
@@ -114,7 +115,7 @@ final class BootWaiter {
   }
 
   /** Waits before the next attempt. Returns false if the time is over. */
-  private boolean pause(long start, Duration limit) {
+  public boolean pause(long start, Duration limit) {
     context.cancellation().throwIfCancelled();
     long passed = ticker.nanos() - start;
     if (passed >= limit.toNanos()) {

@@ -1,30 +1,18 @@
 package io.groundwork.controller.command.reboot;
 
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.reboot.MachineGate.EarlierCommandEnded;
 import io.groundwork.controller.command.reboot.RebootRecord.Stage;
-import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.HostDrain;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.engine.ComponentHooks;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.ClusterServices;
-import io.groundwork.controller.engine.apply.DrainRunner;
-import io.groundwork.controller.engine.facts.Preflight;
-import io.groundwork.controller.engine.gate.ClockCorrect;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.SessionException;
-import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +49,7 @@ final class GroupReboot {
       leave(hosts.stream().filter(host -> !host.hasRebooted()).toList());
       rebootMachines();
       refreshFacts(names(hosts));
-      rejoin();
+      new Maintenance(context, services, names(hosts)).rejoin();
     } catch (RunAbortedException | SessionException e) {
       hosts.stream().filter(RebootHost::isUnfinished).forEach(this::noteUnfinished);
       throw e;
@@ -74,7 +62,6 @@ final class GroupReboot {
   }
 
   private void leave(List<RebootHost> leaving) {
-    Set<String> names = names(leaving);
     services
         .gateRunner()
         .requireOpen(
@@ -82,27 +69,19 @@ final class GroupReboot {
                 .filter(host -> host.runsEarlierCommand(options))
                 .<Gate>map(host -> new EarlierCommandEnded(host.name()))
                 .toList());
-    // A clock that is wrong now would keep the services from starting again.
-    services
-        .gateRunner()
-        .withShortTimeouts()
-        .requireOpen(names.stream().<Gate>map(name -> new ClockCorrect(name, others)).toList());
-    services
-        .gateRunner()
-        .requireOpen(names.stream().flatMap(name -> hooks().gatesBefore(name).stream()).toList());
-    services.awaitStopGates(names);
+    Maintenance maintenance = new Maintenance(context, services, names(leaving));
+    maintenance.awaitGates(others);
     for (RebootHost host : leaving) {
       context.cancellation().throwIfCancelled();
       boolean isUntouched = !host.isUnfinished();
       host.begin(hooks().dataDirectories(host.name()));
-      drain(host, hooks().drains(host.name()))
-          .begin("not rebooted", isUntouched ? host::removeRecord : () -> {});
+      maintenance.drain(host.name(), "not rebooted", isUntouched ? host::removeRecord : () -> {});
     }
-    services.stop(names);
+    services.stop(names(leaving));
   }
 
-  private DrainRunner drain(RebootHost host, List<HostDrain> drains) {
-    return new DrainRunner(context, services.gateRunner(), host.name(), drains);
+  private void refreshFacts(Set<String> names) {
+    services = new Maintenance(context, services, names).refreshed();
   }
 
   /** If a machine fails, the others of the group start their services before the run ends. */
@@ -122,77 +101,6 @@ final class GroupReboot {
       }
       throw e;
     }
-  }
-
-  private void refreshFacts(Set<String> names) {
-    PlanContext before = services.planContext();
-    Map<String, Facts> some = new LinkedHashMap<>(before.facts());
-    some.keySet().retainAll(names);
-    Map<String, Facts> facts = new LinkedHashMap<>(before.facts());
-    facts.putAll(new Preflight(context).refreshFacts(with(before, some)).facts());
-    services = new ClusterServices(context, with(before, facts));
-    services.requireData(names);
-  }
-
-  private static PlanContext with(PlanContext all, Map<String, Facts> facts) {
-    return new PlanContext(all.inventory(), facts, all.archives(), all.unreachable());
-  }
-
-  /** Starts and verifies one component after the other, in the order of an install. */
-  private void rejoin() {
-    Map<String, List<Phase>> phases =
-        services.installPhases().stream()
-            .collect(
-                Collectors.groupingBy(Phase::component, LinkedHashMap::new, Collectors.toList()));
-    phases.keySet().retainAll(affectedComponents());
-    phases.forEach(
-        (component, all) -> {
-          services.start(component, names(hosts));
-          hosts.forEach(host -> drain(host, hooks().drains(host.name(), component)).end());
-          all.forEach(this::verify);
-        });
-  }
-
-  /**
-   * The phase of a clustered service returns leaders and sends test messages. The components of a
-   * drained host send their test data, too, because its network was set up anew.
-   */
-  private void verify(Phase phase) {
-    boolean isService = phase.rollingRestartPolicy() != null;
-    List<Gate> gates =
-        phase.gates().stream()
-            .filter(gate -> isService || gate.host() == null || !others.contains(gate.host()))
-            .toList();
-    services.gateRunner().requireOpen(gates.stream().filter(gate -> !gate.writes()).toList());
-    if (isService) {
-      services.gateRunner().run(phase.steps());
-      services.gateRunner().run(ClusterServices.policy(phase).stepsAfterReboot());
-    }
-    if (isService
-        || hosts.stream()
-            .anyMatch(h -> h.host().has(phase.component()) && hooks().isDrained(h.name()))) {
-      services.gateRunner().requireOpen(gates.stream().filter(Gate::writes).toList());
-    }
-  }
-
-  /** Returns the components of the hosts, the others of their clusters, and what was drained. */
-  private Set<String> affectedComponents() {
-    Inventory inventory = context.runInputs().inventory();
-    List<Component> own = hosts.stream().flatMap(host -> hooks().components(host.name())).toList();
-    Set<String> clusters =
-        own.stream()
-            .map(component -> ClusteredComponent.clusterOf(component, inventory))
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
-    boolean isDrained = names(hosts).stream().anyMatch(hooks()::isDrained);
-    return context.runInputs().components().values().stream()
-        .filter(
-            component ->
-                own.contains(component)
-                    || clusters.contains(ClusteredComponent.clusterOf(component, inventory))
-                    || (isDrained && component instanceof KubernetesWorkload))
-        .map(component -> component.schema().name())
-        .collect(Collectors.toSet());
   }
 
   private void noteUnfinished(RebootHost host) {

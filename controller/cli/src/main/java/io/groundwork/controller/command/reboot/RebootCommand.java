@@ -3,6 +3,7 @@ package io.groundwork.controller.command.reboot;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.TerminalPrompt;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.value.Durations;
 import java.time.Duration;
@@ -81,16 +82,32 @@ public final class RebootCommand implements Callable<Integer> {
     if (command != null && command.isBlank()) {
       return execution.refuse("--run is empty", "Give a command, or remove the option.");
     }
-    Duration timeout = Durations.parse(bootTimeout);
-    if (timeout == null
-        || timeout.compareTo(SHORTEST_BOOT) < 0
-        || timeout.compareTo(LONGEST_BOOT) > 0) {
-      return execution.refuse(
-          "--boot-timeout " + bootTimeout + " is not a time from 1s to 24h",
-          "Give a number with a unit, such as 90s or 30m.");
+    Duration timeout;
+    try {
+      timeout = bootTimeout(bootTimeout);
+    } catch (InvalidInputException e) {
+      return execution.refuse(e);
     }
     return execution.run(
         new RebootOperation(
             new RebootOptions(command, ifNeeded, timeout, dryRun, TerminalPrompt.consent(yes))));
+  }
+
+  /**
+   * Parses the value of --boot-timeout.
+   *
+   * @throws InvalidInputException if it is no time, or out of range
+   */
+  public static Duration bootTimeout(String text) {
+    Duration timeout = Durations.parse(text);
+    if (timeout == null
+        || timeout.compareTo(SHORTEST_BOOT) < 0
+        || timeout.compareTo(LONGEST_BOOT) > 0) {
+      throw new InvalidInputException(
+          "invalid arguments",
+          "--boot-timeout " + text + " is not a time from 1s to 24h",
+          "Give a number with a unit, such as 90s or 30m.");
+    }
+    return timeout;
   }
 }

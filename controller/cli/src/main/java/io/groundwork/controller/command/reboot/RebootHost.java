@@ -53,8 +53,8 @@ final class RebootHost {
   }
 
   /** Reads the boot and the record of a connected host. */
-  static RebootHost read(RunContext context, Host host, RebootOptions options) {
-    RebootHost read = new RebootHost(context, host, options.digest());
+  static RebootHost read(RunContext context, Host host, String work) {
+    RebootHost read = new RebootHost(context, host, work);
     read.refresh();
     return read;
   }

@@ -19,7 +19,6 @@ import io.groundwork.inventory.Host;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +68,8 @@ public final class RebootOperation implements Operation {
         context.runInputs().inventory().hosts().values().stream()
             .filter(host -> context.scope().changeableHosts().contains(host.name()))
             .toList();
-    List<RebootHost> hosts = onAll(context, selected, h -> RebootHost.read(context, h, options));
+    List<RebootHost> hosts =
+        onAll(context, selected, h -> RebootHost.read(context, h, options.digest()));
     Map<String, RebootHost> waiting = new TreeMap<>();
     List<Boolean> due = onAll(context, hosts, this::isDue);
     for (int i = 0; i < hosts.size(); i++) {
@@ -98,7 +99,8 @@ public final class RebootOperation implements Operation {
             .filter(host -> !context.scope().changeableHosts().contains(host.name()))
             .filter(host -> services.planContext().facts().containsKey(host.name()))
             .toList();
-    List<RebootHost> hosts = onAll(context, others, h -> RebootHost.read(context, h, options));
+    List<RebootHost> hosts =
+        onAll(context, others, h -> RebootHost.read(context, h, options.digest()));
     return hosts.stream().anyMatch(host -> host.isInRound() && !host.isDone())
         ? List.of()
         : hosts.stream().filter(RebootHost::isDone).toList();
@@ -172,22 +174,29 @@ public final class RebootOperation implements Operation {
       services = new GroupReboot(context, options, services, outOfService).run();
       outOfService.forEach(host -> waiting.remove(host.name()));
     }
-    while (!waiting.isEmpty()) {
-      context.cancellation().throwIfCancelled();
-      RebootOrder order = new RebootOrder(context, services);
-      RestartGroup group = RestartGroup.first(unfinishedFirst(order, waiting), order);
-      group.reasons().stream().filter(reasons::add).forEach(reason -> note(context, reason));
-      List<RebootHost> next =
-          group.hosts().stream().map(waiting::get).map(Objects::requireNonNull).toList();
-      services = new GroupReboot(context, options, services, next).run();
-      group.hosts().forEach(waiting::remove);
-    }
+    var unused =
+        new RebootOrder(context, services)
+            .inTurns(
+                waiting.keySet(),
+                isUnfinished(waiting),
+                (present, order) -> {
+                  RestartGroup group =
+                      RestartGroup.first(List.copyOf(order), new RebootOrder(context, present));
+                  group.reasons().stream()
+                      .filter(reasons::add)
+                      .forEach(reason -> note(context, reason));
+                  List<RebootHost> next =
+                      group.hosts().stream()
+                          .map(waiting::get)
+                          .map(Objects::requireNonNull)
+                          .toList();
+                  order.removeAll(group.hosts());
+                  return new GroupReboot(context, options, present, next).run();
+                });
   }
 
-  private static List<String> unfinishedFirst(RebootOrder order, Map<String, RebootHost> waiting) {
-    List<String> hosts = order.of(waiting.keySet());
-    hosts.sort(Comparator.comparing(h -> !Objects.requireNonNull(waiting.get(h)).isUnfinished()));
-    return hosts;
+  private static Predicate<String> isUnfinished(Map<String, RebootHost> waiting) {
+    return host -> Objects.requireNonNull(waiting.get(host)).isUnfinished();
   }
 
   /** Reports the order of the machines. Returns the reported reasons why groups are split. */
@@ -198,7 +207,7 @@ public final class RebootOperation implements Operation {
       List<RebootHost> outOfService) {
     List<String> first = outOfService.stream().map(RebootHost::name).toList();
     RebootOrder order = new RebootOrder(context, services);
-    List<String> rest = unfinishedFirst(order, waiting);
+    List<String> rest = order.of(waiting.keySet(), isUnfinished(waiting));
     rest.removeAll(first);
     List<RestartGroup> groups = new ArrayList<>(RestartGroup.all(rest, order));
     if (!first.isEmpty()) {
@@ -228,7 +237,8 @@ public final class RebootOperation implements Operation {
         null);
   }
 
-  private static <T, R> List<R> onAll(RunContext context, Collection<T> all, Function<T, R> work) {
+  /** Does the work for several hosts in parallel, and returns the results in their order. */
+  public static <T, R> List<R> onAll(RunContext context, Collection<T> all, Function<T, R> work) {
     HostExecutor executor = context.executor();
     return HostExecutor.awaitAll(
         all.stream()

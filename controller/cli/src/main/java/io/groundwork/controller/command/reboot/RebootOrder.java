@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,17 +22,44 @@ import org.jspecify.annotations.Nullable;
  * members in the order of their restarts, and the leaders last. Machines go together only if the
  * inventory says so, and if no other cluster loses more than one member by it.
  */
-final class RebootOrder implements RestartGroup.Rules {
+public final class RebootOrder implements RestartGroup.Rules {
   private final RunContext context;
   private final ClusterServices services;
 
-  RebootOrder(RunContext context, ClusterServices services) {
+  public RebootOrder(RunContext context, ClusterServices services) {
     this.context = context;
     this.services = services;
   }
 
+  /** Works on the first of the hosts that wait. */
+  @FunctionalInterface
+  public interface Turn {
+    /** Removes the hosts that it has finished, and returns the services with their new facts. */
+    ClusterServices take(ClusterServices services, List<String> waiting);
+  }
+
+  /** Gives turns until no host waits, and returns the services afterwards. */
+  public ClusterServices inTurns(
+      Collection<String> hosts, Predicate<String> isUnfinished, Turn turn) {
+    ClusterServices present = services;
+    List<String> waiting = List.copyOf(hosts);
+    while (!waiting.isEmpty()) {
+      context.cancellation().throwIfCancelled();
+      waiting = new RebootOrder(context, present).of(waiting, isUnfinished);
+      present = turn.take(present, waiting);
+    }
+    return present;
+  }
+
+  /** Returns the hosts in their order, but first those at which an earlier run has ended. */
+  public List<String> of(Collection<String> waiting, Predicate<String> isUnfinished) {
+    List<String> hosts = of(waiting);
+    hosts.sort(Comparator.comparing(host -> !isUnfinished.test(host)));
+    return hosts;
+  }
+
   /** Returns the hosts in their present order; leaders may change from one reboot to the next. */
-  List<String> of(Collection<String> waiting) {
+  private List<String> of(Collection<String> waiting) {
     List<Phase> phases = new ArrayList<>(services.phases());
     Collections.reverse(phases);
     Set<String> members = new LinkedHashSet<>();

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks before the first change that the machines can reboot, and names what that interrupts. */
-record RebootPreflight(RunContext context, ClusterServices services) {
+public record RebootPreflight(RunContext context, ClusterServices services) {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   /**
@@ -71,8 +71,15 @@ record RebootPreflight(RunContext context, ClusterServices services) {
     return findings.all();
   }
 
+  /** Does the same for machines that go down outside of a round of reboots. */
+  public List<Finding> checkMachines(List<Host> hosts, Map<String, List<String>> stopped) {
+    return check(
+        hosts.stream().map(host -> RebootHost.read(context, host, "no round")).toList(), stopped);
+  }
+
   /** Returns what the reboots of these machines interrupt, in whatever order. */
-  List<Finding> availabilityRisks(List<String> rebooting, Map<String, List<String>> stopped) {
+  public List<Finding> availabilityRisks(
+      List<String> rebooting, Map<String, List<String>> stopped) {
     List<Finding> risks = new ArrayList<>();
     for (Phase phase : services.phases()) {
       List<String> running = running(phase, rebooting, stopped);

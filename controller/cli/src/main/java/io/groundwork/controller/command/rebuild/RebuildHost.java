@@ -13,7 +13,6 @@ import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
-import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
@@ -24,7 +23,6 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.GateTimeout;
 import io.groundwork.controller.engine.gate.LiveVerification;
-import io.groundwork.controller.engine.plan.ChangeSummary;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
@@ -41,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
@@ -54,6 +51,7 @@ final class RebuildHost {
   private final List<MemberRecovery> recoveries;
   private final RebuildOptions options;
   private final BiConsumer<RunContext, List<MemberRecovery>> healthCheck;
+  private boolean isInRound;
 
   /**
    * @param context a context whose inventory contains the host's ids
@@ -73,6 +71,14 @@ final class RebuildHost {
     this.healthCheck = healthCheck;
   }
 
+  /**
+   * Takes the machine for reinstalled whatever runs there, and leaves its old key to the caller.
+   */
+  RebuildHost inRound() {
+    isInRound = true;
+    return this;
+  }
+
   void run(ChangeReview review, Map<String, Facts> facts) {
     run(review, new Preflight(context).preparePlanContext(inOrder(facts)));
   }
@@ -85,7 +91,7 @@ final class RebuildHost {
                 new Rebuild(
                     new Planner(context).plan(phases(hosts), hosts),
                     !options.acceptedLosses().isEmpty(),
-                    recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
+                    isInRound || recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
     ClusterPlan plan = rebuild.plan();
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
@@ -113,7 +119,7 @@ final class RebuildHost {
     }
     context.stopAtError(UnmountedDisks.check(context, planContext, host, options.ignoredDisks()));
     context.stopAtError(lost.findings(options.acceptedLosses()));
-    List<String> question = announcePendingEdits(context, planContext, host.name());
+    List<String> question = PendingEdits.announce(context, planContext, host.name());
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
     FormerMembership former = new FormerMembership(context, planContext, host, away);
@@ -140,14 +146,16 @@ final class RebuildHost {
     note(
         "the host is back in its cluster: all gates (health checks) passed"
             + (keys.isNeeded() ? "" : ", and no other host was changed"));
-    keys.lockOut();
+    if (!isInRound) {
+      keys.lockOut();
+    }
   }
 
   /** Mounts the inventory's disks that have a file system, and begins again with their data. */
   private void mountFirst(ChangeReview review, ClusterPlan plan, Phase mounts) {
     PlanContext before = plan.planContext();
     if (options.dryRun()) {
-      announcePendingEdits(context, before, host.name());
+      PendingEdits.announce(context, before, host.name());
       plan.report(context, true);
       note("rebuild first mounts the disks; a dry run cannot tell what they hold, or what is lost");
       return;
@@ -182,38 +190,6 @@ final class RebuildHost {
                       each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
       return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
     }
-  }
-
-  /**
-   * Reports the edits of the inventory that the rebuilt host gets before the others.
-   *
-   * @return the sentence for the question; none without such edits
-   */
-  static List<String> announcePendingEdits(
-      RunContext context, PlanContext planContext, String host) {
-    Set<String> others = new TreeSet<>(planContext.facts().keySet());
-    others.remove(host);
-    List<Phase> all =
-        PhaseList.of(context, planContext, others, context.runInputs().components().keySet())
-            .phases();
-    if (all.stream().anyMatch(ClusterAccounts::changesAccounts)) {
-      context.note(null, "", "rebuild leaves edits of users and ACLs to the next install");
-    }
-    List<Phase> own =
-        ClusterAccounts.leaveToInstall(planContext, TopicPhases.leaveTopics(all)).stream()
-            .map(AppliedManifests::withoutFiles)
-            .toList();
-    List<String> edits =
-        ChangeSummary.of(new Planner(context).plan(new PhaseList(own), planContext));
-    if (edits.isEmpty()) {
-      return List.of();
-    }
-    String text =
-        host
-            + " gets the inventory's values, but the other hosts keep theirs until the next install: "
-            + String.join("; ", edits);
-    context.note(null, "", text);
-    return List.of(text + ".");
   }
 
   private Map<String, Facts> inOrder(Map<String, Facts> facts) {

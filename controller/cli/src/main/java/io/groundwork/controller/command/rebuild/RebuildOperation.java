@@ -129,7 +129,7 @@ public final class RebuildOperation implements Operation {
   /** A dry run accepts no host key, so it sees only the other hosts. */
   private void reportWithoutLogin(RunContext context, ChangeReview review, PlanContext others) {
     review.require(others, hosts -> new IntendedChange.InCluster(hosts, false));
-    RebuildHost.announcePendingEdits(context, others, name);
+    PendingEdits.announce(context, others, name);
     note(
         context,
         "rebuild accepts the new host key and installs the machine; a dry run does not log in with it");
@@ -188,6 +188,31 @@ public final class RebuildOperation implements Operation {
       }
     }
     return recoveries;
+  }
+
+  /** Does the same with the facts of all hosts, also while this one still runs. */
+  public static List<MemberRecovery> recoveries(RunContext context, PlanContext all, Host host) {
+    Map<String, Facts> facts = new LinkedHashMap<>(all.facts());
+    facts.remove(host.name());
+    Inventory others = all.inventory().filter(other -> !other.name().equals(host.name()));
+    return recoveries(
+        context, all.inventory(), new PlanContext(others, facts, all.archives()), host);
+  }
+
+  /**
+   * Rebuilds a host in a round of reinstalls, which has connected to all hosts.
+   *
+   * @param host with its ids
+   */
+  public void runInRound(RunContext context, ChangeReview review, PlanContext all, Host host) {
+    new RebuildHost(
+            context.withInventory(all.inventory().with(host)),
+            host,
+            recoveries(context, all, host),
+            options,
+            this::requireOthersHealthy)
+        .inRound()
+        .run(review, all.facts());
   }
 
   private void requireOthersHealthy(RunContext context, List<MemberRecovery> recoveries) {

@@ -1,11 +1,13 @@
 package io.groundwork.controller.command.reboot;
 
+import io.groundwork.agent.node.MachineLayout;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.RebootQuery.Boot;
 import io.groundwork.agent.query.RebootQuery.CommandState;
+import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
@@ -31,6 +33,7 @@ public final class FakeMachine {
   boolean needsReboot;
   boolean refusesReboot;
   public long clockOffset;
+  public MachineLayout layout = new MachineLayout(List.of(), List.of(), List.of(), List.of(), null);
   Runnable atBoot = () -> {};
 
   private final ActionJournal journal;
@@ -66,7 +69,9 @@ public final class FakeMachine {
         || resource.id().endsWith(InventoryHistory.PATH)) {
       return;
     }
-    if (resource instanceof File file) {
+    if (resource instanceof File file && file.path().equals(ReinstallQuery.RECORD)) {
+      node.facts.file(file.path() + "#", file.content());
+    } else if (resource instanceof File file) {
       record = file.content();
     } else if (resource instanceof File.Reverted) {
       record = null;
@@ -88,6 +93,11 @@ public final class FakeMachine {
       return commandState();
     } else if (query instanceof RebootQuery.Reboot) {
       return reboot();
+    } else if (query instanceof ReinstallQuery.Survey) {
+      return new HostAnswer.Surveyed(layout);
+    } else if (query instanceof ReinstallQuery) {
+      journal.add(node.host() + " " + query.getClass().getSimpleName());
+      return new Answer.Text("");
     } else if (query instanceof NodeQuery.Clock) {
       return new Answer.Numeric(System.currentTimeMillis() + clockOffset);
     }

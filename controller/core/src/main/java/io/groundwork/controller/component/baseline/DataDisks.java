@@ -240,4 +240,13 @@ public final class DataDisks {
                   : " is blank; install formats it with xfs"));
     }
   }
+
+  /** Returns where the inventory mounts disks on a host. */
+  public static List<String> mountPoints(Host host) {
+    return host.has(Baseline.NAME)
+        ? host.settings(Baseline.NAME, BaselineSettings.class).disks().stream()
+            .map(disk -> disk.mount())
+            .toList()
+        : List.of();
+  }
 }

@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Component;
@@ -118,6 +119,7 @@ final class GatherFacts {
             List.of(
                 FormerMember.RECORDS,
                 RebootQuery.RECORD,
+                ReinstallQuery.RECORD + "#",
                 DataEvidence.RECORD,
                 ClusterRecord.EVIDENCE,
                 InstalledHosts.EVIDENCE,

@@ -8,6 +8,8 @@ public enum ChangingCommand {
   START,
   STOP,
   REBOOT,
+  /** Before its first host. The return of each host is reviewed as a {@link #REBUILD}. */
+  REINSTALL,
   REBALANCE,
   REMOVE_HOST,
   /** {@code remove --host --gone}. */

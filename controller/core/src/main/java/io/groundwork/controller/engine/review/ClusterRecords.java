@@ -5,6 +5,7 @@ import static io.groundwork.controller.component.shared.service.ClusterRecord.ID
 import static io.groundwork.controller.component.shared.service.ClusterRecord.KEPT;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
@@ -242,6 +243,7 @@ final class ClusterRecords {
     List<Map<String, Resource>> all = new ArrayList<>();
     List<String> further = new ArrayList<>(new ComponentRecords(context).paths());
     further.add(InventoryHistory.PATH);
+    further.add(ReinstallQuery.RECORD);
     for (String host : removal.hosts()) {
       ClusterRecord old =
           ClusterRecord.of(removal.planContext().facts().getOrDefault(host, Facts.NONE));

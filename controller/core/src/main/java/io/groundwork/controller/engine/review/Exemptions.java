@@ -119,6 +119,10 @@ public final class Exemptions {
               List.of(ReviewCheck.START, AVAILABILITY),
               "it repairs a cluster: it stops nothing, and one member that cannot start must not keep the others down"),
           new Exemption(
+              List.of(ChangingCommand.REINSTALL),
+              List.of(REMOVAL, TAKEOVERS, NEEDED_COMPONENTS, CLOCKS),
+              "it takes hosts out of service as a reboot does; what would refuse their rebuild must refuse it before"),
+          new Exemption(
               List.of(REBOOT),
               List.of(CLOCKS),
               "it compares the clock of each machine before its services start"),

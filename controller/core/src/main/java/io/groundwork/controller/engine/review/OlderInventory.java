@@ -116,6 +116,9 @@ final class OlderInventory {
 
   private String effect(@Nullable IntendedChange change) {
 
+    if (command == ChangingCommand.REINSTALL) {
+      return "every new system gets the values of the older file";
+    }
     if (!command.appliesInventory()) {
       return "this command takes no edit back, but it acts on the hosts and settings of the older file";
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Writes and deletes the hosts' records. That counts as no change of the run. */
-record RecordFiles(RunContext context) {
+public record RecordFiles(RunContext context) {
 
   /** Deletes the records that go with that of the cluster. The facts have all their lines. */
   static List<Map<String, Resource>> deletions(PlanContext hosts, String host, List<String> paths) {
@@ -33,7 +33,7 @@ record RecordFiles(RunContext context) {
   }
 
   /** Changes records, with one request to each host. */
-  void apply(List<Map<String, Resource>> records) {
+  public void apply(List<Map<String, Resource>> records) {
     Map<String, List<Resource>> changes = new TreeMap<>();
     for (Map<String, Resource> each : records) {
       each.forEach(

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,29 @@ public final class KeyRetirement implements LiveStages {
       hasRecorded = true;
       run.followUp(COMPONENT, this, present);
     }
+  }
+
+  /**
+   * Does the same, but first completes a rolling restart of it that was interrupted. The caller
+   * must know that the inventory has no edits that the members lack.
+   */
+  public void resumeLockOut(PlanContext planContext) {
+    PlanContext present = run.refreshFacts(planContext);
+    ClusterKeys keys = ClusterKeys.of(present);
+    Reason reason = Objects.requireNonNullElse(keys.due(), Reason.UNFINISHED);
+    if (SecuritySettings.wanted(present.inventory()).isEncrypted()
+        && absentMembers(keys, present) == null) {
+      PlannedPhases rest = plan(keys, present);
+      if (rest.hasDrift()) {
+        run.stopAtError(rest.membersWithoutData());
+        if (isPostponed(reason, risks(rest))) {
+          return;
+        }
+        note("continuing the rolling restart that locks old keys out");
+        restart(rest, reason);
+      }
+    }
+    lockOut(present);
   }
 
   private List<Stage> returnedHosts(PlanContext present) {

@@ -89,6 +89,18 @@ class KeyRetirementTest {
   }
 
   @Test
+  void anInterruptedLockOutIsResumed() {
+    renew();
+    cluster.start(target(), "node1");
+    run.hasDrift = true;
+    run.onApply = run.onApply.andThen((planned, phases) -> run.hasDrift = false);
+
+    new KeyRetirement(run).resumeLockOut(cluster.hosts().planContext());
+
+    assertThat(cluster.keys().due()).isNull();
+  }
+
+  @Test
   void bothRestartsFollowATransition() {
     renew();
     run.hasTransitions = true;

@@ -90,11 +90,11 @@ record VolumeUsers(PlanContext planContext, Outage outage, Findings findings) {
         claims.stream().flatMap(c -> c.pods().stream()).distinct().sorted().toList();
     if (!pods.isEmpty() && outage.removes()) {
       refuse(check, "it has volumes of the pods " + String.join(", ", pods));
-    } else if (outage.kind() == Outage.Kind.REBOOT) {
+    } else if (outage.kind().isTemporary()) {
       if (!pods.isEmpty()) {
         findings.addLoss(
-            "These pods cannot use their volumes while %s reboots: %s."
-                .formatted(host.name(), String.join(", ", pods)));
+            "These pods cannot use their volumes while %s %s: %s."
+                .formatted(host.name(), outage.kind().activity(), String.join(", ", pods)));
       }
     } else {
       String names =

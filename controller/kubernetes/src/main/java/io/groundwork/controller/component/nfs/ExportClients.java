@@ -30,7 +30,7 @@ record ExportClients(NfsServer server, Outage.Kind outage) {
                     .filter(each -> mounts.stream().noneMatch(m -> m.client().equals(each))))
             .distinct()
             .toList();
-    if (clients.isEmpty() && outage != Outage.Kind.REBOOT) {
+    if (clients.isEmpty() && !outage.isTemporary()) {
       return;
     }
     List<String> allowed =
@@ -52,7 +52,9 @@ record ExportClients(NfsServer server, Outage.Kind outage) {
       findings.addLoss(
           "The NFS clients of "
               + name
-              + (outage == Outage.Kind.REBOOT ? " hang while it reboots" : " lose their exports")
+              + (outage.isTemporary()
+                  ? " hang while it " + outage.activity()
+                  : " lose their exports")
               + (clients.isEmpty() ? "." : ": " + users + "."));
     }
   }
@@ -60,7 +62,10 @@ record ExportClients(NfsServer server, Outage.Kind outage) {
   private String effect() {
     return switch (outage) {
       case STOP -> "stop leaves the NFS server running; its clients hang if the machine goes down";
-      case REBOOT -> "programs that use its exports hang while it reboots, and up to 90 s longer";
+      case REBOOT, REINSTALL ->
+          "programs that use its exports hang while it "
+              + outage.activity()
+              + ", and up to 90 s longer";
       case GONE, UNINSTALL -> "programs that use its exports hang or fail";
       case DELETION -> "programs that use its exports hang or fail, and their files are deleted";
     };
@@ -69,7 +74,7 @@ record ExportClients(NfsServer server, Outage.Kind outage) {
   private String advice(String name) {
     return switch (outage) {
       case STOP -> "Unmount the exports on the clients before you shut the machine down.";
-      case REBOOT ->
+      case REBOOT, REINSTALL ->
           "If they must not, stop them first, or leave the machine out: --limit '!" + name + "'";
       case GONE -> "Unmount the exports on the clients: umount -f -l MOUNT_POINT";
       case UNINSTALL, DELETION -> "Unmount the exports on the clients first.";

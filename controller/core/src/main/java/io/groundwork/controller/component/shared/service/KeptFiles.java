@@ -79,7 +79,19 @@ public record KeptFiles(
   }
 
   private String copy(String path) {
-    return "/etc/" + service + "/copy-of" + path.replace("-", "--").replace('/', '-');
+    return "/etc/" + service + copyName(path);
+  }
+
+  private static String copyName(String path) {
+    return "/copy-of" + path.replace("-", "--").replace('/', '-');
+  }
+
+  /** Returns the kept files of all services of a host, without copies that can be made again. */
+  public static List<String> originals(Facts facts) {
+    List<String> all = ReadAccess.files(facts);
+    return all.stream()
+        .filter(path -> all.stream().map(KeptFiles::copyName).noneMatch(path::endsWith))
+        .toList();
   }
 
   /** Returns how the service gets at the files on a host. */

@@ -11,7 +11,6 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
@@ -19,8 +18,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
-import io.groundwork.controller.component.kafka.cluster.MetadataGate;
-import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
@@ -33,10 +30,10 @@ import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.component.zookeeper.ZooKeeperListeners;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -199,6 +196,20 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
     return topics;
   }
 
+  @Override
+  public Optional<String> soleData(NodeQueries nodeQueries) {
+    try {
+      TopicList topics =
+          PartitionStatus.read(others, ownIds(), nodeQueries)
+              .topics(PartitionStatus::hasNoOtherInSyncReplica);
+      return topics.isEmpty()
+          ? Optional.empty()
+          : Optional.of("no other broker has all data of " + topics.examples(SHOWN));
+    } catch (UnreadableException e) {
+      return Optional.of("cannot determine which data only this broker has: " + e.why());
+    }
+  }
+
   private DataLoss untold(List<String> gone, String why) {
     return new DataLoss(
         host.name(),
@@ -237,66 +248,5 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
                     + " at most): first delete topics that are not needed (kafka-topics.sh"
                     + " --delete)."),
         awaits || !nameable ? Set.of() : topics.names());
-  }
-
-  /**
-   * Passes when the cluster has registered that a broker is gone. Its registration ends with its
-   * ZooKeeper session, some seconds after the machine stopped. Until then the broker cannot rejoin,
-   * and partitions may count it as in sync although its disk is empty.
-   */
-  private record BrokerSessionExpired(KafkaMemberRecovery recovery) implements MetadataGate {
-
-    @Override
-    public Brokers brokers() {
-      return recovery.others();
-    }
-
-    @Override
-    public String name() {
-      return "the old broker is gone";
-    }
-
-    @Override
-    public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
-      return evaluate(PartitionStatus.read(brokers(), recovery.ownIds(), nodeQueries));
-    }
-
-    /** A session expires after 18 s, unless the properties set a longer timeout. */
-    @Override
-    public Duration timeout() {
-      return Duration.ofSeconds(90);
-    }
-
-    /**
-     * A broker that runs with ZooKeeper and is led by controllers lists all brokers that these have
-     * ever known. Only the ISRs then show that one is gone.
-     */
-    private boolean listsDeadBrokers() {
-      return brokers().metadataStore().needsBroker()
-          && brokers().all().stream()
-              .anyMatch(broker -> broker.process().stage() == MetadataStage.BRIDGED);
-    }
-
-    private Verdict evaluate(PartitionStatus partitionStatus) {
-      List<Integer> registered =
-          partitionStatus.counted().registeredBrokers().stream()
-              .filter(recovery.ownIds()::contains)
-              .toList();
-      if (!registered.isEmpty() && !listsDeadBrokers()) {
-        return new Verdict.NotYet(
-            "broker "
-                + registered
-                + " is still registered: it is running, or its session has not expired");
-      }
-      int counted =
-          partitionStatus.count(
-              partitionHealth ->
-                  !PartitionStatus.hasNoOtherInSyncReplica(partitionHealth)
-                      && partitionHealth.remainingInSync() < partitionHealth.inSync());
-      return counted == 0
-          ? new Verdict.Pass(
-              (registered.isEmpty() ? "not registered, and " : "") + "in no ISR with other brokers")
-          : new Verdict.NotYet("partitions that still have it in their ISR: " + counted);
-    }
   }
 }

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -63,5 +64,12 @@ public record CombinedRecovery(MemberRecovery broker, Host host, @Nullable Contr
       new FixedVoters(host).lostVote(facts).ifPresent(losses::add);
     }
     return losses;
+  }
+
+  @Override
+  public Optional<String> soleData(NodeQueries nodeQueries) {
+    return others == null || !others.isStatic()
+        ? Optional.of("the vote of its controller belongs to that directory")
+        : broker.soleData(nodeQueries);
   }
 }

@@ -1,0 +1,184 @@
+package io.groundwork.agent.resource.system;
+
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.MachineLayout;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives local users or groups of a new system other ids. Their services stop meanwhile, and their
+ * files follow, on the system's own file systems only. The files change first, so a run that was
+ * killed finds the account with its former id, and repeats the move.
+ */
+public record AccountIds(Node node, Table table) {
+  private static final int MOST = 4 << 20;
+  private static final int FIRST_REGULAR_ID = 1000;
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Set<String> FURTHER_SYSTEM_MOUNTS =
+      Set.of("/dev", "/run", "/tmp", "/var/log", "/var/tmp");
+
+  /** The run itself depends on sshd and D-Bus. */
+  private static final Pattern STOPPABLE =
+      Pattern.compile("(?m):/system\\.slice/(?:[^/\n]+\\.slice/)*(?!ssh|dbus)([^/\n]+\\.service)");
+
+  /** Users or groups, with the words of their tools. */
+  public enum Table {
+    USER("uid", "/etc/passwd", "usermod", "chown", "Uid"),
+    GROUP("gid", "/etc/group", "groupmod", "chgrp", "Gid|Groups");
+
+    private final String word;
+    private final String file;
+    private final String accountTool;
+    private final String fileTool;
+    private final String processFields;
+
+    Table(String word, String file, String accountTool, String fileTool, String processFields) {
+      this.word = word;
+      this.file = file;
+      this.accountTool = accountTool;
+      this.fileTool = fileTool;
+      this.processFields = processFields;
+    }
+
+    /** Returns the account with this id; null if there is none. */
+    public @Nullable String name(NodeView node, int id) throws IOException {
+      return this == USER
+          ? Optional.ofNullable(node.user(id)).map(NodeView.Account::name).orElse(null)
+          : Optional.ofNullable(node.group(id)).map(NodeView.GroupAccount::name).orElse(null);
+    }
+
+    /** Returns the id of an account; null if it does not exist. */
+    public @Nullable Integer id(NodeView node, String name) throws IOException {
+      return this == USER
+          ? Optional.ofNullable(node.user(name)).map(NodeView.Account::uid).orElse(null)
+          : Optional.ofNullable(node.group(name)).map(NodeView.GroupAccount::gid).orElse(null);
+    }
+  }
+
+  /** Takes the id from any other account, and gives it to this one if that exists. */
+  public void reserve(String name, int id) throws IOException {
+    Integer present = table.id(node, name);
+    if (Objects.equals(present, id)) {
+      return;
+    }
+    String holder = table.name(node, id);
+    if (holder != null) {
+      int free = id;
+      while (table.name(node, free) != null) {
+        free += id < FIRST_REGULAR_ID ? -1 : 1;
+      }
+      move(holder, id, free);
+    }
+    if (present != null) {
+      move(name, present, id);
+    }
+  }
+
+  private void move(String name, int from, int to) throws IOException {
+    if (from == 0
+        || to <= 0
+        || text(table.file).lines().noneMatch(line -> line.startsWith(name + ":"))) {
+      throw refusal(name, from, "it is no local account that can be changed");
+    }
+    Set<String> units = units(name, from);
+    try {
+      for (String unit : units) {
+        Systemctl.run(node, "stop", unit);
+      }
+      moveFiles(from, to);
+      AccountTools.run(
+          node, List.of(table.accountTool, "--" + table.word, String.valueOf(to), name));
+    } finally {
+      for (String unit : units) {
+        Systemctl.run(node, "start", unit);
+      }
+    }
+  }
+
+  /** Returns the services whose processes have the id. They could read the data otherwise. */
+  private Set<String> units(String name, int id) throws IOException {
+    Pattern hasId = Pattern.compile("(?m)^(" + table.processFields + "):.*\\b" + id + "\\b");
+    Set<String> units = new TreeSet<>();
+    for (String pid : node.list("/proc")) {
+      try {
+        if (pid.matches("[0-9]+") && hasId.matcher(text("/proc/" + pid + "/status")).find()) {
+          Matcher unit = STOPPABLE.matcher(text("/proc/" + pid + "/cgroup"));
+          if (!unit.find()) {
+            throw refusal(name, id, "its process " + pid + " is in no service that can be stopped");
+          }
+          units.add(unit.group(1));
+        }
+      } catch (IOException e) {
+        // A process that has ended meanwhile does not count.
+        if (node.stat("/proc/" + pid) != null) {
+          throw e;
+        }
+      }
+    }
+    return units;
+  }
+
+  /**
+   * A change of the owner clears the setuid and setgid bits, which programs such as ssh-keysign
+   * need.
+   */
+  private void moveFiles(int from, int to) throws IOException {
+    String special = find(from, "-type", "f", "-perm", "/6000", "-printf", "%m %p\\0");
+    String unused = find(from, "-execdir", table.fileTool, "-h", String.valueOf(to), "{}", "+");
+    for (String file : special.split("\0", -1)) {
+      String[] modeAndPath = file.split(" ", 2);
+      if (modeAndPath.length == 2) {
+        node.chmod(modeAndPath[1], Integer.parseInt(modeAndPath[0], 8));
+      }
+    }
+  }
+
+  private String find(int id, String... action) throws IOException {
+    Set<String> searched = new TreeSet<>(Set.of("/"));
+    List<String> tests = new ArrayList<>(List.of("-xdev", "-ignore_readdir_race"));
+    for (String line : text("/proc/self/mounts").lines().toList()) {
+      String path = line.split(" ", -1)[1].replace("\\040", " ");
+      if (MachineLayout.SYSTEM_MOUNTS.contains(path) || FURTHER_SYSTEM_MOUNTS.contains(path)) {
+        searched.add(path);
+      } else {
+        tests.addAll(List.of("-path", path, "-prune", "-o"));
+      }
+    }
+    tests.addAll(List.of("-" + table.word, String.valueOf(id)));
+    CommandResult result =
+        node.run(
+            LIMIT,
+            Stream.of(List.of("find"), searched, tests, List.of(action))
+                .flatMap(Collection::stream)
+                .toList());
+    if (!result.ok()) {
+      throw new IOException(
+          "cannot change the files of " + table.word + " " + id + ": " + result.output().strip());
+    }
+    return result.output();
+  }
+
+  private IOException refusal(String name, int id, String why) {
+    return new IOException(
+        "%s must give up %s %d, but %s; change its %2$s by hand, and in your installer for the next hosts"
+            .formatted(name, table.word, id, why));
+  }
+
+  private String text(String path) throws IOException {
+    return new String(node.read(path, MOST), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,129 @@
+package io.groundwork.controller.command.reboot;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostDrain;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
+import io.groundwork.controller.engine.ComponentHooks;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.apply.DrainRunner;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.ClockCorrect;
+import io.groundwork.inventory.Inventory;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Takes hosts out of their clusters, and brings them back. Every step may be repeated. */
+public record Maintenance(RunContext context, ClusterServices services, Set<String> hosts) {
+  /**
+   * Waits until the clusters can do without the hosts.
+   *
+   * @param others hosts that keep running meanwhile
+   */
+  public void awaitGates(List<String> others) {
+    // A clock that is wrong now would keep the services from starting again.
+    services
+        .gateRunner()
+        .withShortTimeouts()
+        .requireOpen(hosts.stream().<Gate>map(name -> new ClockCorrect(name, others)).toList());
+    services
+        .gateRunner()
+        .requireOpen(hosts.stream().flatMap(name -> hooks().gatesBefore(name).stream()).toList());
+    services.awaitStopGates(hosts);
+  }
+
+  /** Moves the work of a host to others; see {@link DrainRunner#begin}. */
+  public void drain(String host, String stopped, Runnable undo) {
+    runner(host, hooks().drains(host)).begin(stopped, undo);
+  }
+
+  private DrainRunner runner(String host, List<HostDrain> drains) {
+    return new DrainRunner(context, services.gateRunner(), host, drains);
+  }
+
+  /** Reads the facts of the hosts again, and refuses if a service would lack its data. */
+  ClusterServices refreshed() {
+    PlanContext before = services.planContext();
+    Map<String, Facts> some = new LinkedHashMap<>(before.facts());
+    some.keySet().retainAll(hosts);
+    Map<String, Facts> facts = new LinkedHashMap<>(before.facts());
+    facts.putAll(new Preflight(context).refreshFacts(with(before, some)).facts());
+    ClusterServices now = new ClusterServices(context, with(before, facts));
+    now.requireData(hosts);
+    return now;
+  }
+
+  private static PlanContext with(PlanContext all, Map<String, Facts> facts) {
+    return new PlanContext(all.inventory(), facts, all.archives(), all.unreachable());
+  }
+
+  /** Starts and verifies one component after the other, in the order of an install. */
+  public void rejoin() {
+    Map<String, List<Phase>> phases =
+        services.installPhases().stream()
+            .collect(
+                Collectors.groupingBy(Phase::component, LinkedHashMap::new, Collectors.toList()));
+    phases.keySet().retainAll(affectedComponents());
+    phases.forEach(
+        (component, all) -> {
+          services.start(component, hosts);
+          hosts.forEach(host -> runner(host, hooks().drains(host, component)).end());
+          all.forEach(this::verify);
+        });
+  }
+
+  /**
+   * The phase of a clustered service returns leaders and sends test messages. The components of a
+   * drained host send their test data, too, because its network was set up anew.
+   */
+  private void verify(Phase phase) {
+    boolean isService = phase.rollingRestartPolicy() != null;
+    List<Gate> gates =
+        phase.gates().stream()
+            .filter(gate -> isService || gate.host() == null || hosts.contains(gate.host()))
+            .toList();
+    services.gateRunner().requireOpen(gates.stream().filter(gate -> !gate.writes()).toList());
+    if (isService) {
+      services.gateRunner().run(phase.steps());
+      services.gateRunner().run(ClusterServices.policy(phase).stepsAfterReboot());
+    }
+    if (isService
+        || services.planContext().hostsWith(phase.component()).stream()
+            .anyMatch(h -> hosts.contains(h.name()) && hooks().isDrained(h.name()))) {
+      services.gateRunner().requireOpen(gates.stream().filter(Gate::writes).toList());
+    }
+  }
+
+  /** Returns the components of the hosts, the others of their clusters, and what was drained. */
+  private Set<String> affectedComponents() {
+    Inventory inventory = context.runInputs().inventory();
+    List<Component> own = hosts.stream().flatMap(host -> hooks().components(host)).toList();
+    Set<String> clusters =
+        own.stream()
+            .map(component -> ClusteredComponent.clusterOf(component, inventory))
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    boolean isDrained = hosts.stream().anyMatch(hooks()::isDrained);
+    return context.runInputs().components().values().stream()
+        .filter(
+            component ->
+                own.contains(component)
+                    || clusters.contains(ClusteredComponent.clusterOf(component, inventory))
+                    || (isDrained && component instanceof KubernetesWorkload))
+        .map(component -> component.schema().name())
+        .collect(Collectors.toSet());
+  }
+
+  private ComponentHooks hooks() {
+    return new ComponentHooks(context, services.planContext());
+  }
+}

@@ -1,0 +1,197 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.ReadAccess;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DiskContent;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ReinstallQuery;
+import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.RestoredUser;
+import io.groundwork.controller.command.reinstall.FormerSystem.FormerMount;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.ResourceApplier;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Gives a new system the users and the mounts of its data. It formats nothing, and may be repeated.
+ */
+record DataRestore(RunContext context, Host host, FormerSystem former) {
+  /** restorecon visits every file of an export. */
+  private static final int RELABEL_MILLIS = 6 * 3_600_000;
+
+  /**
+   * Returns the hosts with the facts afterwards.
+   *
+   * @throws io.groundwork.controller.report.RunAbortedException if something that was to be kept is
+   *     missing
+   */
+  PlanContext run(PlanContext hosts) {
+    DataRecord recorded = HostData.of(hosts.facts(host)).record();
+    if (new MissingData(context, hosts)
+            .declared(host).stream()
+                .allMatch(each -> recorded.entry(each.directory().path()).isPresent())
+        && !recorded.entries().isEmpty()) {
+      // The operator has rebuilt the host, and so has decided about its data.
+      return hosts;
+    }
+    requireDisks();
+    List<Resource> work = new ArrayList<>();
+    former
+        .users()
+        .forEach(
+            each ->
+                work.add(
+                    new RestoredUser(
+                        each.name(), each.group(), each.home(), each.uid(), each.gid())));
+    former
+        .mounts()
+        .forEach(
+            each -> work.add(new ExistingDisk("UUID=" + each.uuid(), each.path(), each.options())));
+    apply(context, host, "Restore", work);
+    PlanContext mounted = new Preflight(context).refreshFacts(hosts);
+    Facts facts = mounted.facts(host);
+    HostData kept =
+        HostData.of(
+            context
+                .sessionPool()
+                .session(host.name())
+                .gatherFacts(
+                    former.keptData().keySet().stream().map(DataEvidence::directory).toList()));
+    former
+        .keptData()
+        .forEach(
+            (path, mount) -> {
+              if (kept.state(path)
+                  .filter(
+                      now ->
+                          now.content() == DirectoryState.Content.FILLED
+                              && now.fileSystem().mountPoint().equals(mount))
+                  .isEmpty()) {
+                throw lost(mount + " is mounted, but the files of " + path + " are gone");
+              }
+            });
+    requireOwnFiles(facts);
+    if (former.selinux().equals("disabled")
+        && !facts.traits().selinux().equals("disabled")
+        && !former.mounts().isEmpty()) {
+      context.note(
+          host.name(),
+          ReinstallOperation.COMPONENT,
+          "relabelling the data, because SELinux is new");
+      String unused =
+          ask(
+              context,
+              host,
+              new ReinstallQuery.Relabel(
+                  former.mounts().stream().map(FormerMount::path).toList(), RELABEL_MILLIS),
+              "the data was not relabelled");
+    }
+    return mounted;
+  }
+
+  /** Returns the disks that had none of the data, so that a rebuild need not ask about them. */
+  Set<String> unrelatedDisks() {
+    return disks().stream()
+        .filter(disk -> former.mounts().stream().noneMatch(each -> each.uuid().equals(disk.uuid())))
+        .map(DiskContent::device)
+        .collect(Collectors.toSet());
+  }
+
+  private void requireDisks() {
+    if (!missingDisks().isEmpty()) {
+      String errors =
+          ask(
+              context,
+              host,
+              new ReinstallQuery.ActivateVolumes(HostSurvey.QUERY_MILLIS),
+              "cannot activate its volumes");
+      List<String> missing = missingDisks();
+      if (!missing.isEmpty()) {
+        throw lost(
+            "no disk has the file system of "
+                + String.join(", ", missing)
+                + (errors.isEmpty() ? "" : "; " + errors));
+      }
+    }
+  }
+
+  private List<String> missingDisks() {
+    List<String> present = disks().stream().map(DiskContent::uuid).toList();
+    return former.mounts().stream()
+        .filter(each -> !present.contains(each.uuid()))
+        .map(each -> each.path() + " (UUID " + each.uuid() + ")")
+        .toList();
+  }
+
+  private List<DiskContent> disks() {
+    return context
+        .sessionPool()
+        .session(host.name())
+        .gatherFacts(List.of(Facts.DISK_CONTENTS))
+        .diskContents();
+  }
+
+  private void requireOwnFiles(Facts facts) {
+    List<String> missing = new ArrayList<>(former.ownFiles());
+    missing.removeAll(ReadAccess.files(facts));
+    if (!missing.isEmpty()) {
+      throw context.refuse(
+          host.name(),
+          "not rebuilt",
+          "its services read " + String.join(", ", missing) + ", which the new system lacks",
+          "Put the files back, then run the same command again.");
+    }
+  }
+
+  private RunAbortedException lost(String why) {
+    return context.refuse(
+        host.name(),
+        "a data disk was wiped or lost",
+        why,
+        "The round stops here; correct your program first. If the disk is only detached, attach it. To give its data up,"
+            + " mount an empty disk there, and run: groundwork rebuild --host "
+            + host.name()
+            + ". Either way, the same command then continues.");
+  }
+
+  /** Applies resources on the host, and reports them. */
+  static void apply(RunContext context, Host host, String title, List<? extends Resource> work) {
+    if (!work.isEmpty()) {
+      List<Resource> all = List.copyOf(work);
+      Phase phase = new Phase(ReinstallOperation.COMPONENT, title, Map.of(host.name(), all));
+      new ResourceApplier(context, new GateRunner(context))
+          .apply(new PhaseList.HostPhase(0, phase, host.name(), all));
+    }
+  }
+
+  /** Returns the text of a step, or reports its failure and ends the run. */
+  static String ask(
+      RunContext context, Host host, ReinstallQuery<Answer.Text> query, String failure) {
+    return context
+        .sessionPool()
+        .session(host.name())
+        .ask(query)
+        .orThrow(
+            why ->
+                context.refuse(
+                    host.name(), failure, why, "Fix the cause, then run the same command again."))
+        .text();
+  }
+}

@@ -1,0 +1,77 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.agent.facts.Facts;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the reinstall of one host has got. It is a part of the {@link ReinstallRecord}.
+ *
+ * @param former null before the program starts, and when the host is done
+ * @param formerKeys the fingerprints of the old system's host keys
+ * @param hostKey the fingerprint of the new system's; null while it is unknown
+ */
+record HostProgress(
+    State state, @Nullable FormerSystem former, List<String> formerKeys, @Nullable String hostKey) {
+  static final HostProgress DUE = new HostProgress(State.WAITING, null, List.of(), null);
+
+  /** The last thing that was begun for the host. */
+  enum State {
+    /**
+     * The old system serves. After a program that failed, the host keeps its former system on
+     * record.
+     */
+    WAITING,
+    /** It is drained, and its services stop. */
+    STOPPING,
+    /** The program was started, and no new system has been seen. */
+    INSTALLING,
+    /** The new system runs, and gets its users and its mounts. */
+    RESTORING,
+    /** Its data is in place, and it gets its services. */
+    REBUILDING,
+    DONE;
+
+    /** Says how the host is left if the run ends here. */
+    String describe() {
+      return switch (this) {
+        case WAITING -> "its old system is in service. The same command runs the program for it";
+        case STOPPING ->
+            "it has its old system, and may be out of service. The same command continues here";
+        case INSTALLING ->
+            "it is out of service, and no new system has been seen: look at its console. The same command waits for either system, and does not run the program again";
+        case RESTORING, REBUILDING ->
+            "it has its new system, but is not back in service. The same command continues here, without the program";
+        case DONE -> "it is in service with its new system";
+      };
+    }
+  }
+
+  HostProgress at(State next) {
+    return new HostProgress(next, next == State.DONE ? null : former, formerKeys, hostKey);
+  }
+
+  HostProgress withHostKey(@Nullable String fingerprint) {
+    return new HostProgress(state, former, formerKeys, fingerprint);
+  }
+
+  boolean hasNewSystem() {
+    return state.compareTo(State.INSTALLING) > 0;
+  }
+
+  FormerSystem formerSystem() {
+    return Objects.requireNonNull(former);
+  }
+
+  /**
+   * Checks whether the host may have lost its old system, and is not back. A program that has
+   * failed may still have set the installation off.
+   *
+   * @param facts the host's; null if it does not answer
+   */
+  boolean mayBeReplaced(@Nullable Facts facts) {
+    return former != null
+        && (state == State.INSTALLING || hasNewSystem() || facts == null || !former.matches(facts));
+  }
+}

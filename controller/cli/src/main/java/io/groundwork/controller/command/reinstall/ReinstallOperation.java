@@ -1,0 +1,267 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.controller.command.generate.GeneratedFiles;
+import io.groundwork.controller.command.reboot.RebootOrder;
+import io.groundwork.controller.command.reinstall.HostProgress.State;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.security.ClusterKeys;
+import io.groundwork.controller.component.security.KeyRetirement;
+import io.groundwork.controller.engine.HostOutcomes;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunScope;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.apply.StageControl;
+import io.groundwork.controller.engine.facts.InventoryHistory;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.Target;
+import io.groundwork.controller.report.Event;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the selected machines a new operating system, one at a time. A host whose old system may be
+ * gone comes back first, because the others cannot be reviewed without it. Old keys are locked out
+ * once, when all members are done.
+ */
+public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) implements Operation {
+  /** The name under which events of the round appear. */
+  static final String COMPONENT = "reinstall";
+
+  @Override
+  public void run(RunContext context) {
+    Inventory inventory = context.runInputs().inventory();
+    keys.validate(inventory);
+    Host away = new RecordSearch(context, keys, !options.dryRun()).findAway().orElse(null);
+    PlanContext hosts = connect(context, away);
+    ReinstallRecord found = ReinstallRecord.newest(context, hosts.facts());
+    requireUnchanged(context, hosts, found);
+    RecordCopies copies = new RecordCopies(context, found);
+    if (away != null && options.dryRun()) {
+      context.note(
+          away.name(),
+          COMPONENT,
+          found.of(away).state().describe() + ". The other hosts are surveyed when it is back");
+      context.report(change(away.name(), Event.Outcome.WOULD_CHANGE));
+      return;
+    }
+    if (away != null) {
+      hosts = resume(context, copies, hosts, away);
+    }
+    boolean isNewRound = options.again() && !found.isOpenFor(copies.selected());
+    List<Host> due = new ArrayList<>();
+    for (Host host : copies.selected()) {
+      if (isNewRound || !copies.record().isDone(host)) {
+        due.add(host);
+      } else if (found.isDone(host)) {
+        context.note(
+            host.name(),
+            COMPONENT,
+            "left out: it has been reinstalled. After this round, --again begins a new one");
+        context.hostOutcomes().markComplete(host.name());
+      }
+    }
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REINSTALL);
+    if (!due.isEmpty()) {
+      hosts = reinstall(context, review, copies, hosts, due);
+    } else {
+      review.require(hosts, all -> new IntendedChange.InCluster(all, false));
+      if (!options.dryRun() && copies.record().lockOut() != null) {
+        review.confirm(options.consent());
+      }
+    }
+    if (!options.dryRun() && copies.record().lockOut() != null) {
+      lockOut(
+          context,
+          copies,
+          hosts,
+          due.isEmpty() && InventoryHistory.digest(inventory).equals(found.lockOut()));
+    }
+  }
+
+  /** Connects to all other hosts. One that is missing might have the newest record. */
+  private PlanContext connect(RunContext context, @Nullable Host away) {
+    Inventory all = context.runInputs().inventory();
+    Preflight preflight =
+        new Preflight(
+            away == null
+                ? context
+                : context.withInventory(all.filter(host -> !host.name().equals(away.name()))));
+    PlanContext reached = preflight.connect(options.dryRun() ? Access.VERIFY : Access.CHANGE);
+    if (!reached.unreachable().isEmpty()) {
+      throw context.refuse(
+          null,
+          "no machine was reinstalled",
+          "all hosts keep the record of the round, but the run lacks "
+              + String.join(", ", reached.unreachable()),
+          "Run the command again when all answer. If another operator has reinstalled them, confirm one with --host-key HOST=FINGERPRINT; a dry run accepts no key.");
+    }
+    return new PlanContext(
+        all,
+        reached.facts(),
+        preflight.preparePlanContext(reached.facts()).archives(),
+        away == null ? Set.of() : Set.of(away.name()));
+  }
+
+  /** The search has read the record without the locks. */
+  private static void requireUnchanged(
+      RunContext context, PlanContext hosts, ReinstallRecord record) {
+    for (Host host : hosts.inventory().hosts().values()) {
+      if (record.of(host).mayBeReplaced(hosts.facts().get(host.name()))
+          != hosts.unreachable().contains(host.name())) {
+        throw context.refuse(
+            host.name(),
+            "no machine was reinstalled",
+            "another run has just worked on this host",
+            "Run the command again.");
+      }
+    }
+  }
+
+  private PlanContext resume(
+      RunContext context, RecordCopies copies, PlanContext others, Host away) {
+    if (!context.changeableHosts().contains(away.name())) {
+      throw context.refuse(
+          away.name(),
+          "its reinstall is not finished",
+          "no other machine may go before it is back",
+          "Add it to --limit.");
+    }
+    ChangeReview review =
+        new ChangeReview(context, ChangingCommand.REBUILD)
+            .actingOn(new Target(Set.of(away.name()), context.selectedComponents(), false));
+    review.require(others, all -> new IntendedChange.InCluster(all, false));
+    UserConsent.ask(
+        context, options.consent(), "The reinstall of " + away.name() + " will be finished first.");
+    return review.resume(() -> turn(context, copies, away, HostReinstall::resume)).planContext();
+  }
+
+  private PlanContext reinstall(
+      RunContext context,
+      ChangeReview review,
+      RecordCopies copies,
+      PlanContext hosts,
+      List<Host> due) {
+    ReinstallRound round =
+        review.require(
+            hosts, all -> announce(context, copies, ReinstallRound.of(context, all, due)));
+    if (options.dryRun()) {
+      round.costs().forEach(sentence -> context.note(null, COMPONENT, sentence));
+      return hosts;
+    }
+    keys.prepare();
+    review.confirm(options.consent(), round.costs());
+    context.cancellation().onCancel(context.sessionPool()::stopGracefully);
+    copies.begin(due);
+    return new RebootOrder(context, round.preflight().services())
+        .inTurns(
+            round.names(),
+            isOutOfService(copies, round),
+            (services, waiting) ->
+                turn(context, copies, host(hosts, waiting.remove(0)), each -> each.run(services)))
+        .planContext();
+  }
+
+  /**
+   * Reports the survey before the review judges it, so that a round that is refused has one, too.
+   */
+  private ReinstallRound announce(RunContext context, RecordCopies copies, ReinstallRound round) {
+    List<String> order =
+        new RebootOrder(context, round.preflight().services())
+            .of(round.names(), isOutOfService(copies, round));
+    context.note(null, COMPONENT, "one at a time, in this order: " + String.join(", ", order));
+    for (String name : order) {
+      HostSurvey survey = round.surveys().get(round.names().indexOf(name));
+      survey.describe().forEach(line -> context.note(name, COMPONENT, line));
+      String directory = options.kickstartDirectory();
+      if (directory != null) {
+        context.note(
+            name,
+            COMPONENT,
+            "wrote " + GeneratedFiles.write(directory, name + ".ks", Kickstart.of(survey), false));
+      }
+      if (options.dryRun()) {
+        context.report(change(name, Event.Outcome.WOULD_CHANGE));
+      }
+    }
+    return round;
+  }
+
+  private static Predicate<String> isOutOfService(RecordCopies copies, ReinstallRound round) {
+    return name ->
+        round.stopped().containsKey(name)
+            || copies.record().of(host(round.plan().planContext(), name)).state() == State.STOPPING;
+  }
+
+  private ClusterServices turn(
+      RunContext context,
+      RecordCopies copies,
+      Host host,
+      Function<HostReinstall, ClusterServices> work) {
+    try {
+      ClusterServices services =
+          work.apply(new HostReinstall(onAllHosts(context), options, copies, keys, host));
+      context.hostOutcomes().markComplete(host.name());
+      return services;
+    } finally {
+      if (!copies.record().of(host).equals(HostProgress.DUE)) {
+        context.hostOutcomes().markChanged(host.name());
+      }
+    }
+  }
+
+  /**
+   * With members left, the limits of the run stay, and the retirement only warns.
+   *
+   * @param hasBegun whether an earlier run was interrupted here, with the same inventory
+   */
+  private static void lockOut(
+      RunContext context, RecordCopies copies, PlanContext hosts, boolean hasBegun) {
+    boolean isLast =
+        ClusterKeys.of(hosts).members().stream()
+            .allMatch(name -> copies.record().isDone(host(hosts, name)));
+    KeyRetirement retirement =
+        new KeyRetirement(new StageControl(isLast ? onAllHosts(context) : context));
+    if (hasBegun) {
+      retirement.resumeLockOut(hosts);
+    } else {
+      retirement.lockOut(hosts);
+    }
+    copies.write(copies.record().withLockOut(null));
+  }
+
+  /**
+   * A rebuild writes records on all members, and would count those that are still due as complete.
+   */
+  private static RunContext onAllHosts(RunContext context) {
+    Set<String> all = context.runInputs().inventory().hosts().keySet();
+    return new RunContext(
+        context.runInputs(),
+        new RunScope(all, context.selectedComponents(), context.scope().forks()),
+        context.executor(),
+        context.sessionPool(),
+        new HostOutcomes(all),
+        context.cancellation());
+  }
+
+  private static Host host(PlanContext hosts, String name) {
+    return Objects.requireNonNull(hosts.inventory().hosts().get(name));
+  }
+
+  static Event change(String host, Event.Outcome outcome) {
+    return new Event.ResourceDone(
+        host, COMPONENT, "Reinstall", "machine", outcome, List.of(), 0, null);
+  }
+}

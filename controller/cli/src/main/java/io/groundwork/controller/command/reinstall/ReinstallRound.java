@@ -1,0 +1,124 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.controller.command.reboot.RebootOperation;
+import io.groundwork.controller.command.reboot.RebootPreflight;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A round of reinstalls, before its first change.
+ *
+ * @param surveys of the hosts that are due
+ * @param stopped the components whose service does not run, by host
+ */
+record ReinstallRound(
+    ClusterPlan plan,
+    ClusterPlan inventoryPlan,
+    RebootPreflight preflight,
+    List<HostSurvey> surveys,
+    Map<String, List<String>> stopped)
+    implements IntendedChange {
+
+  static ReinstallRound of(RunContext context, PlanContext hosts, List<Host> due) {
+    ClusterServices services = new ClusterServices(context, hosts);
+    IntendedChange start = IntendedChange.OfServices.of(context, hosts, (host, service) -> service);
+    return new ReinstallRound(
+        start.plan(),
+        start.inventoryPlan(),
+        new RebootPreflight(context, services),
+        RebootOperation.onAll(context, due, host -> HostSurvey.read(context, hosts, host)),
+        services.stopped(hosts.facts().keySet()));
+  }
+
+  private List<Host> hosts() {
+    return surveys.stream().map(HostSurvey::host).toList();
+  }
+
+  List<String> names() {
+    return hosts().stream().map(Host::name).toList();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return false;
+  }
+
+  /** The system disks are wiped. */
+  @Override
+  public boolean deletesData() {
+    return true;
+  }
+
+  @Override
+  public List<Finding> ownFindings() {
+    RunContext context = preflight.context();
+    PlanContext all = plan.planContext();
+    List<Finding> findings = new ArrayList<>(preflight.checkMachines(hosts(), stopped));
+    if (all.facts().size() == 1) {
+      findings.add(
+          Finding.error(
+              names().get(0),
+              "reinstall-member",
+              "it is the only host of the inventory",
+              "no other host could keep the record of its disks meanwhile",
+              "Add another host. Or reinstall this one by hand, mount its disks, and run groundwork rebuild."));
+    }
+    if (names().stream().filter(stopped::containsKey).count() > 1) {
+      findings.add(
+          Finding.error(
+              null,
+              "member-stopped",
+              "a service is stopped on each of " + String.join(", ", stopped.keySet()),
+              "a host is rebuilt only while all others serve",
+              "Run groundwork start first."));
+    }
+    if (hosts().stream().anyMatch(host -> host.has(Broker.NAME))) {
+      findings.addAll(Credentials.refuseUnlistedCertificates(all));
+    }
+    surveys.forEach(survey -> findings.addAll(new SurveyChecks(context, all, survey).all()));
+    return findings;
+  }
+
+  @Override
+  public List<Finding> availabilityRisks(NodeQueries nodeQueries) {
+    return preflight.availabilityRisks(names(), stopped);
+  }
+
+  @Override
+  public Outage outage() {
+    return Outage.of(Outage.Kind.REINSTALL, hosts());
+  }
+
+  /** Returns the sentences that say what the round costs. */
+  List<String> costs() {
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "Everything on the system disks of " + String.join(", ", names()) + " will be lost.");
+    if (surveys.stream().anyMatch(each -> !each.facts().former().isEmpty())) {
+      sentences.add("The adopted cluster can then no longer be handed back.");
+    }
+    List<String> files =
+        surveys.stream().flatMap(each -> each.ownFiles().stream()).distinct().toList();
+    if (!files.isEmpty()) {
+      sentences.add("Your program must put back " + String.join(", ", files) + ".");
+    }
+    if (SecuritySettings.wanted(plan.planContext().inventory()).isEncrypted()) {
+      sentences.add(
+          "Once all members are reinstalled, two rolling restarts lock the old keys out.");
+    }
+    return sentences;
+  }
+}

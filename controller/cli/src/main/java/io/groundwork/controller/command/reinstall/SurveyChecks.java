@@ -1,0 +1,170 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.node.MachineLayout;
+import io.groundwork.agent.node.MachineLayout.DataLocation;
+import io.groundwork.agent.node.MachineLayout.KeptFileSystem;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.RecordedData.Declared;
+import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Refusal;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what a reinstall of one host would lose, and what would keep the host from coming back. */
+final class SurveyChecks {
+  private final RunContext context;
+  private final HostSurvey survey;
+  private final String host;
+  private final List<MemberRecovery> recoveries;
+  private final Findings findings = new Findings();
+
+  SurveyChecks(RunContext context, PlanContext hosts, HostSurvey survey) {
+    this.context = context;
+    this.survey = survey;
+    this.host = survey.host().name();
+    this.recoveries = RebuildOperation.recoveries(context, hosts, survey.host());
+  }
+
+  /** Returns all findings, for the review. */
+  List<Finding> all() {
+    recoveries.forEach(this::checkReturn);
+    checkTraps();
+    return losses();
+  }
+
+  /** Returns the errors about data. They can arise at any time, so each turn asks again. */
+  List<Finding> losses() {
+    for (DataLocation each : survey.layout().directories()) {
+      if (each.isKept()
+          && survey.mounts().stream().noneMatch(mount -> mount.path().equals(each.mountPoint()))) {
+        refuseMount(
+            each.path(),
+            "it is reached through a link or a bind mount, or "
+                + each.mountPoint()
+                + " is no file system with a UUID on a disk");
+      } else if (!each.isKept() && each.hasFiles()) {
+        survey.uses(each).forEach(this::checkCopy);
+      }
+    }
+    for (KeptFileSystem each : survey.mounts()) {
+      Optional.ofNullable(each.obstacle()).ifPresent(why -> refuseMount(each.path(), why));
+    }
+    return findings.all();
+  }
+
+  private void refuseMount(String path, String why) {
+    new HostCheck(findings, host, "reinstall-mount")
+        .error(
+            "Groundwork could not mount " + path + " again",
+            why,
+            "Reinstall this machine by hand, mount its disks, and run groundwork rebuild. "
+                + leaveOut());
+  }
+
+  private void checkCopy(Declared use) {
+    Optional<String> loss =
+        use.directory().kind().isRestoredByRebuild()
+            ? recoveries.stream()
+                .filter(each -> each.component().equals(use.component()))
+                .findAny()
+                .flatMap(each -> each.soleData(context.sessionPool()))
+            : Optional.of("no other host has its files");
+    loss.ifPresent(
+        why ->
+            new HostCheck(findings, host, "reinstall-loss")
+                .error(
+                    use.directory().path() + " would be lost with the system disk",
+                    why,
+                    "Move it to a disk of its own (docs/rebuild.md); a topic can get more replicas instead. "
+                        + leaveOut()));
+  }
+
+  /** A gate that is only not open yet may be waiting for this host to stop. */
+  private void checkReturn(MemberRecovery recovery) {
+    HostCheck check = new HostCheck(findings, host, "reinstall-member");
+    String seen = "its " + recovery.component() + " could not be rebuilt";
+    Refusal refusal = recovery.refusal().orElse(null);
+    if (refusal != null) {
+      check.error(seen, refusal.why(), refusal.next() + " " + leaveOut());
+      return;
+    }
+    for (Gate gate : recovery.othersHealthyGates()) {
+      if (gate.check(context.sessionPool()) instanceof Verdict.Never never) {
+        check.error(
+            seen, never.why(), "Give the cluster at least three healthy members. " + leaveOut());
+      }
+    }
+  }
+
+  private void checkTraps() {
+    MachineLayout layout = survey.layout();
+    if (!survey.hasStableSystemDisk()
+        || !layout.otherDisks().stream().allMatch(HostSurvey::isStable)) {
+      new HostCheck(findings, host, "disk-names")
+          .warning(
+              layout.systemDisks().isEmpty()
+                  ? "the system disk cannot be determined"
+                  : "a disk has no name below /dev/disk/by-id or by-path",
+              "sda and sdb can swap at a boot, so an installer could take a data disk",
+              "Make sure that your program finds the system disk in another way.");
+    }
+    for (KeptFileSystem each : layout.fileSystems()) {
+      if (each.isOldXfs()) {
+        new HostCheck(findings, host, "xfs-version")
+            .warning(
+                each.path() + " has XFS version 4",
+                "EL10 cannot mount it, and no tool converts it",
+                "Install EL9 or earlier, or move the data to a new file system first.");
+      }
+      if (!each.packages().isEmpty()) {
+        new HostCheck(findings, host, "volume-tools")
+            .warning(
+                each.path() + " is on a logical volume or an array",
+                "the new system needs " + String.join(" and ", each.packages()) + " to find it",
+                "Have the installer add that, as the kickstart fragment does.");
+      }
+    }
+    for (DataLocation each : layout.directories()) {
+      NodeView.Account owner = each.owner();
+      if (owner != null
+          && owner.uid() != 0
+          && survey.uses(each).stream()
+              .anyMatch(use -> use.directory().kind() == DataDirectory.Kind.EXPORT)) {
+        new HostCheck(findings, host, "former-owner")
+            .warning(
+                "%s belongs to %s (uid %d, gid %d)"
+                    .formatted(each.path(), owner.name(), owner.uid(), owner.gid()),
+                "Groundwork restores only the accounts that it creates itself",
+                "Make sure that the new system has this account with these ids, or write the numbers in the inventory.");
+      }
+    }
+    Integer level = layout.processorLevel();
+    if (level != null && level < 3) {
+      new HostCheck(findings, host, "processor-level")
+          .warning(
+              "the processor lacks x86-64-v" + (level + 1),
+              (level == 1 ? "EL9 and EL10 do" : "EL10 does") + " not boot on it",
+              "Choose a system that supports it. Give a virtual machine the processor type of its host.");
+    }
+    if (!survey.ownFiles().isEmpty()) {
+      new HostCheck(findings, host, "kept-files")
+          .warning(
+              "its services read " + String.join(", ", survey.ownFiles()),
+              "Groundwork has no copy of these files, nor of those that they name",
+              "Save them now, and let your program put them back.");
+    }
+  }
+
+  private String leaveOut() {
+    return "--limit '!" + host + "' leaves the machine out.";
+  }
+}

@@ -1,0 +1,88 @@
+package io.groundwork.controller.command.reinstall;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.command.reboot.BootWaiter;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Format;
+import io.groundwork.controller.session.Session;
+import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds out which system runs on a machine after its program was started. */
+record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, Host host) {
+  /** Exists only in the installer, whose sshd may have the final key and let the user in. */
+  private static final String ANACONDA = "/run/install";
+
+  /** What answers at the host's address. */
+  sealed interface Sighting {}
+
+  record OldSystem() implements Sighting {}
+
+  record NewSystem() implements Sighting {}
+
+  record NoLogin(SessionException cause) implements Sighting {}
+
+  /**
+   * Waits for the new system, and returns what was seen last. The run then has a session with
+   * either system. Every error counts as not yet: an installer may run an sshd with a key of its
+   * own.
+   */
+  Sighting await(Duration timeout) {
+    BootWaiter waiter = new BootWaiter(context, timeout);
+    long start = context.runInputs().ticker().nanos();
+    Set<String> reported = new HashSet<>();
+    Sighting seen = look(waiter);
+    while (!(seen instanceof NewSystem) && waiter.pause(start, timeout)) {
+      String text = describe(seen);
+      if (reported.add(text)) {
+        context.note(
+            host.name(),
+            ReinstallOperation.COMPONENT,
+            "its new system has up to " + Format.age(timeout.toSeconds()) + "; " + text);
+      }
+      seen = look(waiter);
+      context.report(new Event.Progress(host.name(), "waiting for the new system"));
+    }
+    return seen;
+  }
+
+  private static String describe(Sighting seen) {
+    if (seen instanceof NoLogin none) {
+      return none.cause() instanceof SessionException.NoAnswerException
+          ? "the machine does not answer yet"
+          : none.cause().what() + ". " + none.cause().nextStep();
+    }
+    return "the old system still runs. If no installation is coming, run the command with --boot-timeout 1s: it starts the services again";
+  }
+
+  private Sighting look(BootWaiter waiter) {
+    context.sessionPool().disconnect(host.name());
+    HostProgress progress = keys.update(host, copies.record().of(host));
+    if (!progress.equals(copies.record().of(host))) {
+      copies.writeElsewhere(host, progress);
+    }
+    try {
+      keys.trust(context, host, progress);
+      Session session = waiter.connect(host, null);
+      context.sessionPool().add(session);
+      Facts facts = session.gatherFacts(List.of(ReinstallRecord.EVIDENCE, ANACONDA));
+      if (facts.files().containsKey(ANACONDA)) {
+        return new NoLogin(
+            new SessionException(
+                host.name(),
+                "the installer still runs",
+                ANACONDA + " exists",
+                "Its console shows how far it is."));
+      }
+      boolean isOld = !progress.hasNewSystem() && progress.formerSystem().matches(facts);
+      return isOld ? new OldSystem() : new NewSystem();
+    } catch (SessionException e) {
+      return new NoLogin(e);
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package io.groundwork.controller.command.reinstall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.ReadAccess;
+import io.groundwork.agent.node.MachineLayout;
+import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.agent.resource.RestoredUser;
+import io.groundwork.controller.engine.Cancellation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReinstallOperationTest extends ReinstallScenario {
+  private void expect(int exit, String... words) {
+    assertThat(reinstall()).as(this::output).isEqualTo(exit);
+    Stream.of(words).forEach(each -> assertThat(output()).contains(each));
+  }
+
+  private void interrupt() {
+    scenario.cancellation.cancel(Cancellation.CancelReason.INTERRUPTED);
+  }
+
+  @Test
+  void eachHostGetsItsDataBackAndServesBeforeTheNextStops() {
+    expect(0);
+
+    assertThat(scenario.journal.of(""))
+        .containsSubsequence(
+            "a apply resting broker.service",
+            "a is reinstalled",
+            "a apply disk /data",
+            "a apply " + BROKER.id(),
+            "b apply resting broker.service");
+    assertThat(calledFor()).isEqualTo(HOSTS);
+    assertThat(calls.get(0))
+        .containsEntry("GROUNDWORK_ADDRESS", "a.test")
+        .containsEntry("GROUNDWORK_SYSTEM_DISK", "/dev/disk/by-id/wwn-1")
+        .containsEntry("GROUNDWORK_KEEP_DISKS", "/dev/disk/by-id/wwn-2");
+    assertThat(applied)
+        .containsSubsequence(
+            new RestoredUser("broker", "broker", "/var/lib/broker", 996, 994),
+            new ExistingDisk("UUID=u1", "/data", "noatime,nofail"));
+    assertThat(scenario.journal.of("Relabel")).isEmpty();
+  }
+
+  @Test
+  void aHostThatIsDoneIsDueOnlyInANewRound() {
+    scenario.limit = List.of("b");
+    expect(0);
+    scenario.limit = List.of();
+    expect(0, "left out");
+    expect(0);
+    assertThat(calledFor()).containsExactly("b", "a", "c");
+
+    again = true;
+    afterReplacing(host -> interrupt());
+    HOSTS.forEach(host -> expect(130));
+    expect(0);
+    assertThat(calledFor()).containsExactly("b", "a", "c", "a", "b", "c");
+  }
+
+  @Test
+  void nothingChangesWithoutConsent() {
+    consent = question -> !question.contains("system disks of a, b, c will be lost");
+
+    expect(3, "not confirmed");
+    assertThat(applied).isEmpty();
+  }
+
+  static IntStream steps() {
+    return IntStream.rangeClosed(1, 26);
+  }
+
+  @ParameterizedTest
+  @MethodSource("steps")
+  void afterAnInterruptionAtAnyStepTheProgramStillRunsOnceForEachHost(int step) {
+    AtomicInteger left = new AtomicInteger(step);
+    HOSTS.forEach(
+        host ->
+            node(host).onApplied =
+                node(host)
+                    .onApplied
+                    .andThen(
+                        resource -> {
+                          if (left.decrementAndGet() == 0) {
+                            interrupt();
+                          }
+                        }));
+    expect(130);
+
+    if (reinstall() != 0) {
+      // It was recorded as started, but never was.
+      assertThat(output()).contains("the old system still runs", "its old system is in service");
+      expect(0);
+    }
+    assertThat(calledFor()).isEqualTo(HOSTS);
+    assertThat(HOSTS).allMatch(this::serves);
+  }
+
+  @Test
+  void anotherOperatorNeedsOnlyTheFingerprintThatNoHostHasRecorded() {
+    afterReplacing(host -> Optional.of(host).filter("b"::equals).ifPresent(b -> interrupt()));
+    expect(130, "does not run the program again");
+    operator = "bob";
+    known.replaceAll((host, key) -> fingerprint(host, 0));
+
+    expect(4, "--host-key b=FINGERPRINT");
+    given.put("b", presented.get("b"));
+    expect(0);
+    assertThat(calledFor()).isEqualTo(HOSTS);
+  }
+
+  @Test
+  void aKeyThatTheProgramHasNotNamedIsNeverAccepted() {
+    afterReplacing(host -> presented.put(host, fingerprint("x", 0)));
+
+    expect(4, "host key not confirmed");
+    assertThat(known).containsEntry("a", fingerprint("a", 0));
+  }
+
+  @Test
+  void theRecordDoesNotReplaceTheKeyOfALaterRebuild() {
+    expect(0);
+    known.put("a", fingerprint("a", 9));
+
+    expect(4, "host key changed");
+  }
+
+  @Test
+  void aNewSystemMayHaveTheOldKeyAndMachineId() {
+    afterReplacing(
+        host -> {
+          presented.put(host, fingerprint(host, 0));
+          node(host).facts.machineId("id-of-" + host);
+        });
+
+    expect(0);
+    assertThat(calledFor()).isEqualTo(HOSTS);
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "it ended with exit code 7")
+  void anOldSystemThatStaysServesAgain(@Nullable String failure) {
+    program = host -> Optional.ofNullable(failure);
+    expect(3, "its old system is in service");
+    assertThat(HOSTS).allMatch(this::serves);
+
+    program = this::replaceSystem;
+    expect(0);
+    assertThat(calledFor()).containsExactly("a", "a", "b", "c");
+  }
+
+  @Test
+  void anInstallationThatComesAfterItsProgramHasFailedIsNotRepeated() {
+    program = host -> Optional.of("it ended with exit code 7");
+    expect(3);
+    program = this::replaceSystem;
+    replaceSystem("a");
+
+    expect(0);
+    assertThat(calledFor()).isEqualTo(HOSTS);
+  }
+
+  @Test
+  void noOtherHostGoesWhileOneIsAway() {
+    afterReplacing(host -> node(host).unreachable = "no route");
+    expect(4, "no new system after 5 min", "look at its console");
+    assertThat(survey()).isEqualTo(2);
+    scenario.limit = List.of("b");
+
+    expect(3, "Add it to --limit");
+    assertThat(calledFor()).containsExactly("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDiskThatWasFormattedOrEmptiedStopsTheRound(boolean isFormatted) {
+    afterReplacing(
+        host -> {
+          node(host).afterApplying.clear();
+          node(host).diskContents = isFormatted ? "" : node(host).diskContents;
+        });
+
+    expect(3, "a data disk was wiped or lost", "groundwork rebuild --host a");
+    expect(3, isFormatted ? "/data (UUID u1)" : "the files of /data/broker are gone");
+    assertThat(calledFor()).containsExactly("a");
+    assertThat(HOSTS).filteredOn(this::serves).containsExactly("b", "c");
+  }
+
+  @Test
+  void theDataIsRelabelledWhereSeLinuxIsNew() {
+    node("b").facts.selinux("permissive");
+    afterReplacing(host -> node(host).facts.selinux("enforcing"));
+
+    expect(0);
+    assertThat(scenario.journal.of("Relabel")).containsExactly("a Relabel", "c Relabel");
+  }
+
+  @Test
+  void anAdoptedMemberWaitsForItsKeystore() {
+    String keystore = ReadAccess.evidence("broker", "/var/ssl/broker.jks");
+    node("a").facts.file(keystore, "");
+    afterReplacing(host -> node(host).facts.wipe(ReadAccess.evidence("broker", "/var/ssl")));
+    expect(3, "Save them now", "/var/ssl/broker.jks, which the new system lacks");
+
+    node("a").facts.file(keystore, "");
+    expect(0);
+  }
+
+  @Test
+  void filesThatReachASystemDiskDuringTheRoundKeepThatHost() {
+    broker.dataKind = DataDirectory.Kind.VOLUME;
+    afterReplacing(
+        host -> layOut("b", DISK, new MachineLayout.DataLocation(DATA, "/", true, 9L, null), 3));
+
+    expect(3, "would be lost with the system disk");
+    assertThat(calledFor()).containsExactly("a");
+    assertThat(HOSTS).allMatch(this::serves);
+  }
+}

@@ -1,0 +1,35 @@
+package io.groundwork.controller.command.reinstall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReinstallRecordTest {
+  private static String sample() throws IOException {
+    return Files.readString(Path.of("src/test/resources/reinstall-round-1/reinstall-round"));
+  }
+
+  @Test
+  void theFirstFormatIsReadAndWrittenUnchanged() throws IOException {
+    ReinstallRecord record = ReinstallRecord.parse(sample());
+
+    assertThat(record.hosts().get("10.0.0.12").formerSystem().users().get(0).gid()).isEqualTo(994);
+    assertThat(record.file().content()).isEqualToIgnoringWhitespace(sample());
+  }
+
+  @Test
+  void aNewerOrDamagedRecordIsNotTakenForNone() throws IOException {
+    String text = sample();
+    assertThatThrownBy(() -> ReinstallRecord.parse(text.replace("\"format\": 1", "\"format\": 2")))
+        .hasMessageContaining("it has format 2");
+    for (String damaged :
+        List.of("", text.substring(0, 200), text.replace("\"state\": \"DONE\",", ""))) {
+      assertThatThrownBy(() -> ReinstallRecord.parse(damaged)).isInstanceOf(IOException.class);
+    }
+  }
+}
