@@ -9,6 +9,7 @@ import io.groundwork.agent.node.MachineLayout.KeptFileSystem;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.ReinstallQuery;
+import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.User;
 import io.groundwork.controller.command.reinstall.FormerSystem.FormerMount;
@@ -178,7 +179,8 @@ record HostSurvey(Host host, Facts facts, List<Declared> declared, MachineLayout
     for (DataLocation each : layout.directories()) {
       if (!each.hasFiles()) {
         empty.add(each.path());
-      } else if (each.isKept()) {
+      } else if (each.isKept() && !each.path().equals(KubernetesMember.ETCD_DATA)) {
+        // A rebuild sets the files of etcd aside, so a continued run must not miss them.
         kept.put(each.path(), each.mountPoint());
       }
       NodeView.Account owner = each.owner();

@@ -24,7 +24,6 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,19 +38,10 @@ class NodeRebuildTest {
   private static final String ETCD = KubernetesMember.ETCD_DATA;
 
   private final PlanContextBuilder cluster = KubernetesMembers.of("1.34.3", "1.34.3");
-  private final FakeKubernetesCluster kubernetes = new FakeKubernetesCluster();
+  private final FakeKubernetesCluster kubernetes =
+      new FakeKubernetesCluster().withThreeControlPlanes();
   private final FakeHostKeys keys = new FakeHostKeys();
   private RunScenario scenario = new RunScenario();
-
-  @BeforeEach
-  void allNodesAnswer() {
-    for (String table : List.of("nodes", "tier=control-plane", "app=groundwork-network-check")) {
-      String all = kubernetes.objects.get(table);
-      String first = all.replaceAll("(?m)^w1.*\n", "");
-      kubernetes.objects.put(
-          table, all + first.replace("cp1", "cp2") + first.replace("cp1", "cp3"));
-    }
-  }
 
   private void wipe(String host) {
     cluster.facts(host).wipe("/etc/kubernetes").wipe(KubernetesMember.STARTED);
