@@ -1,17 +1,14 @@
-# The machines of vagrant/Vagrantfile, with the SSH keys that `vagrant up` created for them.
+# The machines of vagrant/Vagrantfile, for an installation by hand after `vagrant up --no-provision`; see docs/vagrant.md.
 # The addresses are in the private network, because the first network card of every machine has 10.0.2.15.
-# The paths of the keys contain the provider: with libvirt, replace virtualbox by libvirt.
-# Run Groundwork in the root of the source tree, because the paths of the keys are relative to it.
 cluster: vagrant
 
 ssh:
-  user: vagrant
-  host_keys: accept-new
-  known_hosts: vagrant/.vagrant/known_hosts
+  vagrant: vagrant   # the folder of the Vagrantfile, if Groundwork runs in the root of the source tree
 
 components:
   jdk:
-    archive: /srv/dist/jdk-17.tar.gz
+    archive: https://github.com/adoptium/temurin17-binaries/releases/download/jdk-17.0.21.1%2B2/OpenJDK17U-jdk_x64_linux_hotspot_17.0.21.1_2.tar.gz
+    sha256: 0b0ac5eab6db6abaec68c9913bcddb31321e5da411c45073d520d9c125e6f7b4
   kafka:
     version: 4.4.0
     archive: https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz
@@ -22,19 +19,16 @@ components:
 hosts:
   node1:
     address: 192.168.56.11
-    ssh: {key: vagrant/.vagrant/machines/node1/virtualbox/private_key}
     roles: [kafka, kafka-controller]
     kafka: {id: 0}
     kafka-controller: {id: 3000}
   node2:
     address: 192.168.56.12
-    ssh: {key: vagrant/.vagrant/machines/node2/virtualbox/private_key}
     roles: [kafka, kafka-controller]
     kafka: {id: 1}
     kafka-controller: {id: 3001}
   node3:
     address: 192.168.56.13
-    ssh: {key: vagrant/.vagrant/machines/node3/virtualbox/private_key}
     roles: [kafka, kafka-controller]
     kafka: {id: 2}
     kafka-controller: {id: 3002}

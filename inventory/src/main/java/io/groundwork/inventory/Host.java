@@ -71,6 +71,8 @@ public record Host(
               doc =
                   "OpenSSH configuration file to read, such as ~/.ssh/config. The inventory's own values win.")
           @Nullable String config,
+      @Setting(doc = "Folder of a Vagrantfile. Users, ports and keys are asked from Vagrant.")
+          @Nullable String vagrant,
       @Setting(doc = "Login user. Default: root, or with config the user of ssh.")
           @Nullable String user,
       @Setting(doc = "Address of sshd, if it differs from the host's address.")
@@ -94,6 +96,12 @@ public record Host(
     public static final String DEFAULT_USER = "root";
     public static final int DEFAULT_PORT = 22;
     public static final String DEFAULT_KNOWN_HOSTS = "~/.ssh/known_hosts";
+
+    public Ssh {
+      if (config != null && vagrant != null) {
+        throw new IllegalArgumentException("set either config or vagrant, not both");
+      }
+    }
 
     /** Returns the port without regard to {@link #config()}. */
     public int portOrDefault() {

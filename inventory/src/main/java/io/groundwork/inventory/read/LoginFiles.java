@@ -1,5 +1,6 @@
 package io.groundwork.inventory.read;
 
+import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.tree.YamlNode;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
@@ -30,9 +31,25 @@ final class LoginFiles {
     if (value instanceof YamlMap bastion) {
       return resolve(bastion);
     }
+    if (key.equals("vagrant")
+        && value instanceof YamlScalar folder
+        && folder.kind() == YamlScalar.Kind.TEXT) {
+      return vagrantFolder(folder);
+    }
     return KEYS.contains(key) && value instanceof YamlScalar path && isOnlyBeside(path)
         ? path.withText(directory.resolve(path.text()).toString())
         : value;
+  }
+
+  /** A folder such as "." exists everywhere, so the one beside the inventory comes first. */
+  private YamlNode vagrantFolder(YamlScalar folder) {
+    try {
+      Path beside = LocalPaths.resolve(folder.text(), directory);
+      boolean isOnlyHere = !Files.exists(beside) && Files.exists(Path.of(folder.text()));
+      return isOnlyHere ? folder : folder.withText(beside.toString());
+    } catch (InvalidPathException e) {
+      return folder; // Reported where the folder is needed.
+    }
   }
 
   private boolean isOnlyBeside(YamlScalar path) {

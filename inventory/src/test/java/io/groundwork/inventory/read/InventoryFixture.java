@@ -25,7 +25,8 @@ public final class InventoryFixture {
 
   public record SampleJdk(
       @Setting(doc = "The JDK's tarball.", required = true) String archive,
-      @Setting(doc = "Its digest.") @Nullable String sha512) {}
+      @Setting(doc = "Its digest.") @Nullable String sha512,
+      @Setting(doc = "Its shorter digest.") @Nullable String sha256) {}
 
   public record SampleZooKeeper(
       @Setting(doc = "Version.", required = true) Version version,

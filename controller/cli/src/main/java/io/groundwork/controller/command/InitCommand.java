@@ -4,6 +4,7 @@ import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.NextSteps;
 import io.groundwork.controller.command.init.StarterInventory;
+import io.groundwork.controller.command.init.StarterVagrant;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Terminal;
@@ -17,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,7 +30,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Creates an inventory.",
       "",
-      "With hosts, the file can be installed as it is. Without, it is a template: comments explain"
+      "With hosts or --vagrant, the file can be installed as it is. Without, it is a template: comments explain"
           + " the settings, and values marked <...> are to be replaced."
     },
     footer = {
@@ -38,6 +40,7 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork init 'ops@k[01-30].example.com' --roles kafka,kafka-controller",
       "  groundwork init ops@10.0.0.21-24 --roles kubeadm",
       "  groundwork init 10.0.0.21 --roles nfs -i nfs.yaml",
+      "  groundwork init --vagrant",
       "  groundwork init"
     })
 final class InitCommand implements Callable<Integer> {
@@ -70,6 +73,16 @@ final class InitCommand implements Callable<Integer> {
               + " downloaded from its publisher.")
   private Path archives = Path.of(".");
 
+  @Option(
+      names = "--vagrant",
+      paramLabel = "DIR",
+      arity = "0..1",
+      fallbackValue = ".",
+      description =
+          "Take the running machines of the Vagrantfile in this folder (default: the current one)."
+              + " Names after DIR select some of them.")
+  private @Nullable Path vagrant;
+
   @Option(names = "--force", description = "Overwrite the file if it exists.")
   private boolean force;
 
@@ -78,7 +91,7 @@ final class InitCommand implements Callable<Integer> {
     Path file = Path.of(options.inventory == null ? GlobalOptions.HOSTS_YAML : options.inventory);
     byte[] text;
     try {
-      text = text();
+      text = text(file);
       write(file, text);
     } catch (InvalidInputException e) {
       Terminal.warn("groundwork: " + e.getMessage());
@@ -103,7 +116,12 @@ final class InitCommand implements Callable<Integer> {
     return ExitCodes.DONE;
   }
 
-  private byte[] text() throws IOException {
+  private byte[] text(Path file) throws IOException {
+    if (vagrant != null) {
+      return new StarterVagrant(new ComponentRegistry().schemas(), roles, archives)
+          .text(vagrant, hosts, file)
+          .getBytes(StandardCharsets.UTF_8);
+    }
     return hosts.isEmpty()
         ? starter()
         : StarterInventory.text(new ComponentRegistry().schemas(), hosts, roles, archives)

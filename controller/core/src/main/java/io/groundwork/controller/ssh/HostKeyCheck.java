@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import org.jspecify.annotations.Nullable;
@@ -165,10 +166,23 @@ final class HostKeyCheck implements HostKeyVerifier {
                 + "' -f "
                 + entry.file()
                 + ". Otherwise, this may be a man-in-the-middle attack."
-            : "If the machine was reinstalled, run groundwork rebuild --host "
-                + sshTarget.host()
-                + ", which says how to confirm the new key. Otherwise, this may be a"
-                + " man-in-the-middle attack.");
+            : changedHostStep() + " Otherwise, this may be a man-in-the-middle attack.");
+  }
+
+  private String changedHostStep() {
+    if (known.file().endsWith(VagrantMachine.KNOWN_HOSTS)) {
+      return "Vagrant has not created this machine anew. If you have replaced its key, delete "
+          + known.file()
+          + ".";
+    }
+    SshTarget.Credentials login = sshTarget.credentials();
+    if (Stream.concat(Stream.ofNullable(login.key()), login.identityFiles().stream())
+        .anyMatch(key -> VagrantMachine.isVagrantKey(key.toString()))) {
+      return "If Vagrant has created the machine anew, replace the ssh settings by ssh: {vagrant: FOLDER}, which takes the keys of new machines (docs/vagrant.md).";
+    }
+    return "If the machine was reinstalled, run groundwork rebuild --host "
+        + sshTarget.host()
+        + ", which says how to confirm the new key.";
   }
 
   private @Nullable SessionException unknown(HostKey presented) {

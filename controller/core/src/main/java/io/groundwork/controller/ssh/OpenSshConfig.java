@@ -1,9 +1,6 @@
 package io.groundwork.controller.ssh;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +94,12 @@ public final class OpenSshConfig {
     return !settings(alias, List.of()).withoutName().equals(defaults().withoutName());
   }
 
+  /** Checks whether the entry of this name comes from {@code vagrant ssh-config}. */
+  public boolean isFromVagrant(String alias) throws IOException {
+    return settings(alias, List.of()).all("identityfile").stream()
+        .anyMatch(VagrantMachine::isVagrantKey);
+  }
+
   /** Checks whether the file gives this host another user than the local one. */
   public boolean setsUser(String alias) throws IOException {
     return !settings(alias, List.of()).user().equals(defaults().user());
@@ -130,7 +132,8 @@ public final class OpenSshConfig {
     command.addAll(List.of("--", alias));
     Settings known = evaluated.get(command);
     if (known == null) {
-      known = new Settings(alias, parse(run(command)));
+      String output = LocalProgram.run(new ProcessBuilder(command), LIMIT_SECONDS).outOrThrow();
+      known = new Settings(alias, parse(output));
       evaluated.put(command, known);
     }
     return known;
@@ -145,44 +148,5 @@ public final class OpenSshConfig {
       }
     }
     return values;
-  }
-
-  /** Collects the output in files: a daemon started by Match exec would keep a pipe open. */
-  private static String run(List<String> command) throws IOException {
-    Path out = Files.createTempFile("groundwork-ssh", ".out");
-    Path err = Files.createTempFile("groundwork-ssh", ".err");
-    try {
-      Process ssh = start(command, out, err);
-      ssh.getOutputStream().close();
-      if (!ssh.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        ssh.destroyForcibly();
-        throw new IOException("ssh -G did not end within " + LIMIT_SECONDS + " s");
-      }
-      if (ssh.exitValue() != 0) {
-        throw new IOException(NodeText.clean(text(err)));
-      }
-      return text(out);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    } finally {
-      Files.deleteIfExists(out);
-      Files.deleteIfExists(err);
-    }
-  }
-
-  private static Process start(List<String> command, Path out, Path err) throws IOException {
-    try {
-      return new ProcessBuilder(command)
-          .redirectOutput(out.toFile())
-          .redirectError(err.toFile())
-          .start();
-    } catch (IOException e) {
-      throw new IOException("the program ssh, which evaluates the file, is not on the PATH", e);
-    }
-  }
-
-  private static String text(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 }

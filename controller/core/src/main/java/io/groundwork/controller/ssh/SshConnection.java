@@ -38,6 +38,12 @@ final class SshConnection implements AutoCloseable {
     static SshOptions of(Host host) {
       Ssh ssh = host.ssh();
       Duration timeout = Duration.ofSeconds(ssh.connectTimeout());
+      if (ssh.vagrant() != null) {
+        VagrantMachine machine =
+            new VagrantProject(SshTargets.path(ssh.vagrant())).machine(host.name());
+        return new SshOptions(
+            HostKeys.ACCEPT_NEW, new KnownHosts(machine.knownHosts()), timeout, timeout);
+      }
       return new SshOptions(
           ssh.hostKeys(), new KnownHosts(SshTargets.path(ssh.knownHosts())), timeout, timeout);
     }

@@ -8,6 +8,7 @@ import io.groundwork.controller.runtime.RuntimeProvider;
 import io.groundwork.controller.session.AgentChannel;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.Session;
+import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,7 +92,16 @@ public final class SshConnector implements Connector {
   private SshConnection connect(Host host) {
     SshConnection.SshOptions sshOptions =
         SshConnection.SshOptions.of(host).withTcpTimeout(tcpTimeout);
-    return dialer.login(targets.of(host), sshOptions);
+    SshTarget target = targets.of(host);
+    try {
+      return dialer.login(target, sshOptions);
+    } catch (SessionException e) {
+      SshTarget current = host.ssh().vagrant() == null ? target : targets.refreshed(host);
+      if (current.equals(target)) {
+        throw e;
+      }
+      return dialer.login(current, sshOptions);
+    }
   }
 
   /** Creates the session with an agent that has just been started. */

@@ -41,12 +41,14 @@ public final class SshHostKeys implements HostKeys {
           throw revoked.get();
         }
       }
+      boolean isNewInVagrant = host.ssh().vagrant() != null && trusted.keys().isEmpty();
       return new Comparison(
           sshTarget.hostKeyName(),
           sshOptions.knownHosts().file(),
           keys(trusted.keys().stream().map(Entry::key).distinct().toList()),
           keys(presented),
-          presented.stream().anyMatch(trusted::knows)
+          isNewInVagrant
+              || presented.stream().anyMatch(trusted::knows)
               || (!trusted.authorities().isEmpty() && isCertified(dialer, route)));
     }
   }

@@ -24,8 +24,13 @@ public final class SshReachability implements HostReachability {
 
   @Override
   public Optional<String> of(Host host) {
+    SshTarget sshTarget;
+    try {
+      sshTarget = new SshTargets(System.getenv()).refreshed(host);
+    } catch (SessionException.NoAnswerException e) {
+      return Optional.empty(); // Vagrant has halted or destroyed the machine.
+    }
     SshConnection.SshOptions sshOptions = SshConnection.SshOptions.of(host);
-    SshTarget sshTarget = SshTarget.of(host);
     try (Route route = new SshDialer().route(sshTarget, sshOptions)) {
       SshLink link = route.links().get();
       try {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Works out the logins of hosts. Each value comes from the inventory, else from the file that
- * ssh.config names, else from the defaults.
+ * ssh.config names or from Vagrant, else from the defaults.
  */
 final class SshTargets {
   private static final List<String> OWN_KEYS =
@@ -34,6 +34,7 @@ final class SshTargets {
 
   private final Map<String, String> environment;
   private final Map<Path, OpenSshConfig> configs = new ConcurrentHashMap<>();
+  private final Map<String, VagrantProject> projects = new ConcurrentHashMap<>();
 
   SshTargets(Map<String, String> environment) {
     this.environment = environment;
@@ -63,6 +64,9 @@ final class SshTargets {
     String address = requireNonNullElse(ssh.address(), host.address());
     Login login =
         new Login(address, ssh.port(), ssh.user(), ssh.key(), ssh.passphrase(), ssh.password());
+    if (ssh.vagrant() != null) {
+      return ofMachine(host, login, project(ssh.vagrant()));
+    }
     if (ssh.config() == null) {
       Proxy proxy =
           ssh.bastion() == null
@@ -81,6 +85,32 @@ final class SshTargets {
               + config.file()
               + " "
               + address);
+    }
+  }
+
+  /** Returns the login as {@link #of} does, but does not rely on an earlier answer of Vagrant. */
+  SshTarget refreshed(Host host) {
+    if (host.ssh().vagrant() != null) {
+      project(host.ssh().vagrant()).refresh(host.name());
+    }
+    return of(host);
+  }
+
+  private VagrantProject project(String folder) {
+    return projects.computeIfAbsent(folder, text -> new VagrantProject(path(text)));
+  }
+
+  private SshTarget ofMachine(Host host, Login login, VagrantProject project) {
+    VagrantMachine machine = project.running(host.name());
+    List<String> options = new ArrayList<>(List.of("-oHostKeyAlias=" + machine.hostKeyAlias()));
+    if (host.ssh().address() != null) {
+      options.add("-oHostName=" + host.ssh().address());
+    }
+    try {
+      return new ConfiguredHost(host, new OpenSshConfig(machine.sshConfig()))
+          .target(login, machine.name(), options, 0);
+    } catch (IOException e) {
+      throw project.failed(host.name(), e);
     }
   }
 

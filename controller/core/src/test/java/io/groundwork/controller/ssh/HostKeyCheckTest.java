@@ -60,6 +60,19 @@ class HostKeyCheckTest {
   }
 
   @Test
+  void aChangedKeyOfAVagrantMachineNamesTheSetting() throws Exception {
+    write("10.7.0.1 " + line(otherKey));
+    SshTarget machine =
+        SshTarget.of(
+            HostsYaml.host(
+                "{address: 10.7.0.1, ssh: {key: .vagrant/machines/a/libvirt/private_key}}"));
+
+    assertThat(verify(machine, HostKeys.ACCEPT_NEW, key).nextStep())
+        .contains("ssh: {vagrant: ")
+        .doesNotContain("rebuild");
+  }
+
+  @Test
   void aChangedKeyIsRefusedWithBothFingerprintsAndTheLine() throws Exception {
     write("# a comment\n\n10.7.0.1 " + line(otherKey));
 

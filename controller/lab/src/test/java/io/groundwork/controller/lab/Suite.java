@@ -89,6 +89,9 @@ public final class Suite {
   /** An upgrade of Kubernetes, and the renewal of its certificates. */
   static final String KUBERNETES_UPGRADE = "kubernetes-upgrade";
 
+  /** From vagrant up to a verified cluster, with machines that come and go. */
+  static final String VAGRANT = "vagrant";
+
   /** Virtual machines with their own kernel. */
   static final String MACHINES = "machines";
 

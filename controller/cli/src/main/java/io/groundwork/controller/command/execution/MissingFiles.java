@@ -34,6 +34,7 @@ final class MissingFiles {
     for (Host host : inventory.hosts().values()) {
       Bastion bastion = host.ssh().bastion();
       files.check(host.ssh().config(), Path.of(""), "hosts", host.name(), "ssh", "config");
+      files.check(host.ssh().vagrant(), Path.of(""), "hosts", host.name(), "ssh", "vagrant");
       files.check(host.ssh().key(), Path.of(""), "hosts", host.name(), "ssh", "key");
       if (bastion != null) {
         files.check(bastion.key(), Path.of(""), "hosts", host.name(), "ssh", "bastion", "key");

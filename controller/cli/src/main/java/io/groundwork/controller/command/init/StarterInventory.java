@@ -12,6 +12,7 @@ import io.groundwork.inventory.tree.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 /** Writes an inventory for named machines and roles, which can be installed as it is. */
 public final class StarterInventory {
   /** Roles of which a cluster has one or three members, however many machines there are. */
-  private static final List<String> QUORUMS =
+  static final List<String> QUORUMS =
       MemberComponent.ALL.stream()
           .filter(MemberComponent::isQuorum)
           .map(each -> each.schema().name())
@@ -33,7 +34,7 @@ public final class StarterInventory {
   private final SettingTypes settingTypes = new SettingTypes();
   private final List<String> roles;
 
-  private StarterInventory(Collection<ComponentSchema> components, List<String> roles) {
+  StarterInventory(Collection<ComponentSchema> components, List<String> roles) {
     components.forEach(schema -> schemas.put(schema.name(), schema));
     this.roles = roles;
     List<String> known =
@@ -84,32 +85,35 @@ public final class StarterInventory {
         .formatted(
             documentation(),
             String.join("\n  ", login.settings()),
-            starter.components(new StarterArchives(archives)),
+            starter.components(new StarterArchives(archives), Map.of()),
             starter.hosts(login.hosts()));
   }
 
   /** Returns the path of the documentation: installed packages bring it, too. */
-  private static String documentation() {
+  static String documentation() {
     Path installed = Path.of(System.getProperty("groundwork.home", ""), "docs", "inventory.md");
     return Files.exists(installed) ? installed.toString() : "docs/inventory.md";
   }
 
-  private String components(StarterArchives archives) throws IOException {
-    StringBuilder text = new StringBuilder();
+  /**
+   * @param settings further lines by component
+   */
+  String components(StarterArchives archives, Map<String, List<String>> settings)
+      throws IOException {
+    List<String> baseline =
+        needed().contains(StarterKubernetes.COMPONENT) ? StarterKubernetes.BASELINE : List.of();
+    StringBuilder text =
+        new StringBuilder(block("baseline", settings.getOrDefault("baseline", baseline)));
     for (String component : needed()) {
       if (component.equals(StarterKubernetes.COMPONENT)) {
         text.append(StarterKubernetes.COMPONENTS);
         continue;
       }
       boolean old = component.equals("kafka") && roles.contains("zookeeper");
-      List<String> lines = archives.settings(old ? "kafka with zookeeper" : component);
-      if (lines.isEmpty()) {
-        lines = placeholders(component);
-      }
-      if (!lines.isEmpty()) {
-        text.append("  ").append(component).append(":\n");
-        lines.forEach(line -> text.append("    ").append(line).append('\n'));
-      }
+      List<String> lines =
+          new ArrayList<>(archives.settings(old ? "kafka with zookeeper" : component));
+      lines.addAll(settings.getOrDefault(component, List.of()));
+      text.append(block(component, lines.isEmpty() ? placeholders(component) : lines));
     }
     List<String> agentJdk = needed().contains(HostJdk.NAME) ? List.of() : archives.agentJdk();
     if (!agentJdk.isEmpty()) {
@@ -120,7 +124,13 @@ public final class StarterInventory {
     return text.toString();
   }
 
-  private Set<String> needed() {
+  private static String block(String component, List<String> lines) {
+    return lines.isEmpty()
+        ? ""
+        : "  " + component + ":\n    " + String.join("\n    ", lines) + "\n";
+  }
+
+  Set<String> needed() {
     Set<String> needed = new LinkedHashSet<>();
     roles.forEach(role -> addWithNeeds(role, needed));
     return needed;
@@ -178,7 +188,7 @@ public final class StarterInventory {
     return text.toString();
   }
 
-  private static String line(String name, String address, List<String> roles, String settings) {
+  static String line(String name, String address, List<String> roles, String settings) {
     String separator = address.isEmpty() ? "" : ", ";
     return "  "
         + name
@@ -193,7 +203,7 @@ public final class StarterInventory {
   }
 
   /** Returns the ids of a single host. Those of a range follow from the names. */
-  private String ids(HostArgument host, List<String> roles, int position) {
+  String ids(HostArgument host, List<String> roles, int position) {
     int number = host.numbers().isEmpty() ? position : Integer.parseInt(host.numbers().get(0));
     return roles.stream()
         .flatMap(

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  */
 record StarterLogin(Path directory, boolean agentRuns) {
   static final String UNKNOWN_ADDRESS = "<the address for other hosts and clients>";
+  private static final String VAGRANT_HINT =
+      "# For machines of Vagrant, groundwork init --vagrant finds the addresses and logins.";
 
   static StarterLogin ofThisUser() {
     return new StarterLogin(
@@ -81,6 +83,7 @@ record StarterLogin(Path directory, boolean agentRuns) {
       throws IOException {
     boolean applies = false;
     boolean userOfSsh = false;
+    boolean vagrant = false;
     int count = arguments.hosts().stream().mapToInt(HostArgument::count).sum();
     List<HostArgument> hosts = new ArrayList<>();
     for (HostArgument block : arguments.hosts()) {
@@ -88,6 +91,7 @@ record StarterLogin(Path directory, boolean agentRuns) {
       for (HostArgument host : block.singles()) {
         applies |= config.appliesTo(host.address());
         userOfSsh |= config.hasEntry(host.address()) || config.setsUser(host.address());
+        vagrant |= config.isFromVagrant(host.address());
         resolved.add(resolve(host, config, count));
       }
       hosts.addAll(resolved.equals(block.singles()) ? List.of(block) : resolved);
@@ -95,6 +99,9 @@ record StarterLogin(Path directory, boolean agentRuns) {
     List<String> settings = new ArrayList<>(List.of("config: ~/.ssh/config"));
     if (arguments.user() != null || !userOfSsh) {
       settings.add(user(arguments));
+    }
+    if (vagrant) {
+      settings.add(VAGRANT_HINT);
     }
     return applies ? Optional.of(new Login(settings, hosts)) : Optional.empty();
   }
@@ -112,8 +119,9 @@ record StarterLogin(Path directory, boolean agentRuns) {
       boolean misleading = !name.equals(typed) && config.hasEntry(name);
       return misleading ? new HostArgument(host.name(), host.numbers(), typed, typed) : host;
     }
-    // A forwarded port, as in the entries of Vagrant, does not tell the machine's address.
-    boolean forwarded = real.matches("localhost|127\\..*|::1") && count > 1;
+    // Neither a forwarded port nor Vagrant's own card tells the address for the cluster.
+    boolean forwarded =
+        config.isFromVagrant(typed) || (real.matches("localhost|127\\..*|::1") && count > 1);
     boolean valid = AddressSyntax.bytes(real) != null || AddressSyntax.isHostName(real);
     String address = forwarded || !valid ? UNKNOWN_ADDRESS : real;
     boolean byName = name.equals(typed) && address.equals(real) && config.hasEntry(name);

@@ -44,7 +44,10 @@ record MachineIdentity(RunContext context) {
   private List<Finding> check(Host host, Facts facts) {
     String address = host.address();
     if (!IpAddresses.isLiteral(address)) {
-      boolean isDirect = host.ssh().config() == null && host.ssh().address() == null;
+      boolean isDirect =
+          host.ssh().config() == null
+              && host.ssh().vagrant() == null
+              && host.ssh().address() == null;
       List<String> resolved = isDirect ? List.of() : resolve(host);
       // Debian's /etc/hosts has the machine's own name at a loopback address.
       if (isDirect

@@ -1,0 +1,181 @@
+# Runs Groundwork at the end of `vagrant up`. Any Vagrantfile can require this file: see docs/vagrant.md.
+require "digest"
+require "json"
+require "vagrant/util/env"
+
+module Groundwork
+  LAUNCHER = File.expand_path("../groundwork", __dir__)
+  ACTIONS = %i[up provision reload].freeze
+
+  # Adds the triggers. Paths start at the Vagrantfile's folder.
+  def self.provision(config, inventory: "hosts.yaml", roles: %w[kafka kafka-controller], archives: ".", machines: nil)
+    provisioner = Provisioner.new(inventory: inventory, roles: Array(roles), archives: archives, machines: machines)
+    config.trigger.before(*ACTIONS) do |trigger|
+      trigger.name = "Run Groundwork after the last machine"
+      trigger.ruby { |env, machine| provisioner.schedule(env, machine) }
+    end
+  end
+
+  # A failure that Vagrant prints without a stack trace.
+  class Error < Vagrant::Errors::VagrantError
+    attr_reader :error_message, :status_code
+
+    def initialize(message, status_code = 1)
+      @error_message = message
+      @status_code = status_code
+      super()
+    end
+  end
+
+  # What earlier commands have done, as maps by topic, in .vagrant/groundwork.json.
+  class Record
+    FORMAT = 1
+    WRITING = Mutex.new
+
+    def initialize(folder)
+      @file = File.join(folder, "groundwork.json")
+    end
+
+    def [](topic)
+      read.fetch(topic, {})
+    end
+
+    def []=(topic, values)
+      WRITING.synchronize do
+        fresh = "#{@file}.#{Process.pid}"
+        File.write(fresh, JSON.pretty_generate(read.merge(topic => values)))
+        File.rename(fresh, @file)
+      end
+    end
+
+    private
+
+    def read
+      all = File.exist?(@file) ? JSON.parse(File.read(@file, encoding: "UTF-8")) : {"format" => FORMAT}
+      return all if all["format"] == FORMAT
+
+      raise Error, "#{@file} · has format #{all['format']}, but this version reads #{FORMAT} · Use a newer Groundwork."
+    rescue JSON::ParserError
+      raise Error, "#{@file} · not valid JSON · Delete the file, and run the command again."
+    end
+  end
+
+  # Writes the inventory, rebuilds the machines that Vagrant has replaced, and installs.
+  class Provisioner
+    def initialize(inventory:, roles:, archives:, machines:)
+      @inventory = inventory.to_s
+      @roles = roles
+      @archives = archives.to_s
+      @names = machines && Array(machines).map(&:to_sym)
+      @lock = Mutex.new
+    end
+
+    # A trigger fires for each machine, perhaps in parallel, and Vagrant 2.3 has triggers for a whole command only as an
+    # experiment. So the first machine defers the run to the successful end of Vagrant's process.
+    def schedule(env, machine)
+      return if ARGV.any?(/\A--(no-provision|provision-with)/)
+
+      @lock.synchronize do
+        @creates_machine ||= machine.id.nil?
+        next if @env
+
+        @env = env
+        @ui = Vagrant::UI::Prefixed.new(env.ui, "groundwork")
+        @record = Record.new(env.local_data_path)
+        vagrant = Process.pid
+        at_exit { run if Process.pid == vagrant && $!.is_a?(SystemExit) && $!.success? }
+      end
+    end
+
+    private
+
+    def run
+      machines = running_machines
+      absent = names - machines.map(&:name)
+      if absent.any?
+        @ui.warn("Nothing was installed or verified, because these machines do not run: #{absent.join(', ')}. Run: vagrant up #{absent.join(' ')}")
+      elsif inventory_file.exist? || @creates_machine || ARGV.any?(/\A(--)?provision\z/)
+        install(machines)
+      else
+        @ui.warn("The machines were left as they are, because there is no #{@inventory}. To write it and install, run: vagrant provision")
+      end
+    rescue Vagrant::Errors::VagrantError => e
+      @ui.error(e.message)
+      @env.ui.machine("error-exit", e.class.to_s, e.message)
+      exit e.status_code
+    end
+
+    def names
+      @names ||= @env.vagrantfile.machine_names_and_options.select { |_, options| options.fetch(:autostart, true) }.keys
+      unknown = @names - @env.machine_names
+      return @names if unknown.empty?
+
+      raise Error, "machines: #{unknown.join(', ')} · not in the Vagrantfile · Use some of: #{@env.machine_names.join(', ')}."
+    end
+
+    def running_machines
+      @env.active_machines.to_h.slice(*names).map { |name, provider| @env.machine(name, provider) }
+        .select { |machine| machine.state.id == :running }
+    end
+
+    def install(machines)
+      installed = @record["machines"]
+      kept, replaced = machines.select { |machine| installed.key?(machine.name.to_s) }
+        .partition { |machine| installed[machine.name.to_s] == identity(machine) }
+      write_inventory(new_cluster: kept.empty?)
+      replaced.each { |machine| rebuild(machine) } if kept.any?
+      groundwork("install")
+      # Groundwork has a host key only of the machines that are in the inventory.
+      remember(machines.select { |machine| machine.data_dir.join("groundwork_known_hosts").exist? }, {})
+    end
+
+    def rebuild(machine)
+      host = machine.name.to_s.gsub(/[^A-Za-z0-9.-]/, "-")
+      groundwork("rebuild", "--host", host, advice: " To start again without any data, run 'vagrant destroy' and create all machines anew.")
+      remember([machine], @record["machines"])
+    end
+
+    def remember(machines, others)
+      @record["machines"] = others.merge(machines.to_h { |machine| [machine.name.to_s, identity(machine)] })
+    end
+
+    # Some providers use a name as the id, and so give it to the next machine, too.
+    def identity(machine)
+      "#{machine.id} #{machine.index_uuid}"
+    end
+
+    # Never overwrites a file that the user has written or edited.
+    def write_inventory(new_cluster:)
+      arguments = ["--vagrant", ".", *names.map(&:to_s), "--roles", @roles.join(","), "--archives", @archives]
+      written = @record["inventories"].fetch(@inventory, {})
+      outdated = written.fetch("arguments", arguments) != arguments
+      if inventory_file.exist? && (written.empty? || written["sha256"] != inventory_digest)
+        @ui.warn("You have edited #{@inventory}, so it does not follow the changed machines, roles or archives. Edit it, or delete it.") if outdated
+      elsif !inventory_file.exist? || outdated || new_cluster
+        groundwork("init", *arguments, "--force", out: File::NULL)
+        @record["inventories"] = @record["inventories"].merge(@inventory => {"arguments" => arguments, "sha256" => inventory_digest})
+      end
+    end
+
+    def inventory_file
+      @env.root_path.join(@inventory)
+    end
+
+    def inventory_digest
+      Digest::SHA256.file(inventory_file).hexdigest
+    end
+
+    def groundwork(command, *arguments, advice: "", out: ARGV.include?("--machine-readable") ? :err : :out)
+      line = [command, *arguments, "-i", @inventory]
+      @ui.info("groundwork #{line.join(' ')}")
+      # Ctrl-C reaches Groundwork, too, which finishes its current step.
+      trap("INT") {}
+      done = Vagrant::Util::Env.with_original_env { system(LAUNCHER, *line, chdir: @env.root_path.to_s, out: out) }
+      return if done
+      raise Error, "#{LAUNCHER} · cannot be started · Require groundwork.rb from Groundwork's own folder, not a copy." if done.nil?
+
+      raise Error.new("groundwork #{command} failed, see above. The machines keep running. " \
+                      "Correct the cause, then run 'vagrant provision'.#{advice}", $?.exitstatus || 1)
+    end
+  end
+end
