@@ -101,7 +101,7 @@
     - {zookeeper/heap: 288m}
     - {zookeeper/jvm_options: [-Xss768k], zookeeper/unprotected: [<host>]}
     - {zookeeper/properties/maxClientCnxns: 80}
-    - {zookeeper/version: 3.7.2, zookeeper/archive: "<zookeeper:3.7.2>"}
+    - {zookeeper/version: 3.8.4, zookeeper/archive: "<zookeeper:3.8.4>"}
 - name: ZooKeeper place
   when: [zookeeper]
   edits:
@@ -270,7 +270,7 @@
 - {name: install, weight: 2, commands: [install, install <plan>]}
 - {name: save a plan, commands: [plan --out <plan>]}
 - {name: restart, commands: [restart, restart --limit <host>, restart --only kafka]}
-- {name: reboot, commands: [reboot --limit <host>, reboot --run true --if-needed]}
+- {name: reboot, commands: [reboot --limit <host> --boot-timeout 2m, reboot --run true --if-needed]}
 - {name: stop, weight: 2, commands: [stop, stop --limit <host>, stop --only kafka]}
 - {name: start, commands: [start, start --limit <host>]}
 - {name: rebalance, commands: [rebalance, rebalance --by bytes]}

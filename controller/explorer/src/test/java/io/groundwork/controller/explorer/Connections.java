@@ -1,12 +1,15 @@
 package io.groundwork.controller.explorer;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -14,9 +17,9 @@ import org.apache.kafka.common.KafkaException;
  * so it tries all that steps.yaml gives to brokers.
  *
  * @param addresses of the lab's hosts that can have a broker of the cluster
- * @param authority the certificate of the cluster's CA
+ * @param folder the operator's folder; clients trust every CA in it
  */
-record Connections(List<String> addresses, Path authority) {
+record Connections(List<String> addresses, Path folder) {
   static final String USER = "explorer";
 
   private static final int CONNECT_TIMEOUT_MILLIS = 1000;
@@ -90,9 +93,22 @@ record Connections(List<String> addresses, Path authority) {
             false));
     if (!login.isEmpty()) {
       settings.putAll(
-          Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", authority.toString()));
+          Map.of("ssl.truststore.type", "PEM", "ssl.truststore.certificates", authorities()));
     }
     return settings;
+  }
+
+  private String authorities() {
+    try (Stream<Path> files =
+        Files.find(folder, 2, (file, attributes) -> file.endsWith("authority.crt"))) {
+      StringBuilder all = new StringBuilder();
+      for (Path file : files.toList()) {
+        all.append(Files.readString(file));
+      }
+      return all.toString();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   boolean anyBrokerListens() {

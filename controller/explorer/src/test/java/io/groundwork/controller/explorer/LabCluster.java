@@ -63,7 +63,7 @@ final class LabCluster implements ExploredCluster {
   private Connections connectionsTo(List<String> hosts) {
     return new Connections(
         hosts.stream().map(host -> lab.inventory().get("/hosts/" + host + "/address")).toList(),
-        workstation.folder().resolve("authority/authority.crt"));
+        workstation.folder());
   }
 
   @Override

@@ -72,12 +72,12 @@ final class Operator {
     if (result.exit() == 0) {
       inventories.add(present().with(step.then()));
     }
-    if (step.runs("failover") && !result.isRefusal()) {
+    if (step.runs("failover") && (result.faulted() || !result.isRefusal())) {
       finishFailover(step, result);
     } else {
       judge(step, result);
     }
-    if (result.exit() == 5 && result.eventsOf("problem").findAny().isPresent()) {
+    if (result.hasInvalidInventory()) {
       // Every further command would only repeat the errors of the file.
       inventories.add(verified);
     }
@@ -178,7 +178,7 @@ final class Operator {
       run(verified, "start");
       last = run(verified, "failover east");
     }
-    if (last.exit() != 0) {
+    if (last.exit() != 0 && verified.has("kafka-connect/mirrors/east")) {
       throw new Violation(Check.STUCK, step.run() + " has begun, and does not finish\n" + last);
     }
     cluster.checkFailover(verified.mirroredTopics());

@@ -21,7 +21,7 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
       Pattern.compile(
           "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*)*)");
 
-  Stream<JsonNode> eventsOf(String kind) {
+  private Stream<JsonNode> eventsOf(String kind) {
     return events.stream().filter(event -> event.path("event").asText().equals(kind));
   }
 
@@ -39,6 +39,10 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
         && eventsOf("resource")
             .noneMatch(event -> event.path("outcome").asText().matches("changed|stuck"))
         && eventsOf("note").noneMatch(event -> event.path("text").asText().startsWith("stage "));
+  }
+
+  boolean hasInvalidInventory() {
+    return errors().anyMatch(event -> event.has("severity"));
   }
 
   boolean mentions(String words) {
@@ -78,7 +82,8 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
         .filter(
             event ->
                 switch (event.path("event").asText()) {
-                  case "failed", "problem" -> true;
+                  case "failed" -> true;
+                  case "problem" -> event.path("severity").asText().equals("error");
                   case "finding" -> event.path("level").asText().equals("error");
                   case "gate" -> !event.path("verdict").asText().equals("pass");
                   case "resource" -> event.path("outcome").asText().matches("stuck|would-change");
