@@ -32,5 +32,3 @@ commands:
     [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, schema, completion, manual]
   They create labs:
     [lab, demo]
-  It needs a program that reinstalls a host:
-    [reinstall]

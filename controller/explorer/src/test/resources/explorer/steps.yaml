@@ -275,6 +275,7 @@
 - {name: start, commands: [start, start --limit <host>]}
 - {name: rebalance, commands: [rebalance, rebalance --by bytes]}
 - {name: rebuild, commands: [rebuild --host <host>]}
+- {name: reinstall, commands: [reinstall --with <reimage> --boot-timeout 3m, reinstall --with <reimage> --boot-timeout 3m --limit <host>]}
 - {name: reset, commands: [reset, reset --only kafka, reset --limit <host>]}
 # A new cluster cannot begin in a migration.
 - {name: delete the cluster, when: ["!kafka/metadata=migrating", "!kafka/metadata=kraft"], commands: [reset --delete-data prod]}

@@ -165,8 +165,7 @@ final class Operator {
       return step.scope().isEmpty();
     }
     boolean leavesDrift =
-        step.runs("stop", "reset")
-            || (step.runs("remove") && step.then().isEmpty())
+        step.leavesDrift()
             || (result.faulted() && !step.fault().costsReplicas());
     return !leavesDrift && condition == Condition.VERIFIED && used.getFirst().equals(verified);
   }

@@ -30,7 +30,8 @@ record Placeholders(Lab lab) {
     String setting = name.endsWith("-version") ? "/version" : "/archive";
     return switch (name) {
       case "lab" -> lab.directory().toString();
-      case "plan" -> lab.directory().resolve("operator/saved.plan").toString();
+      case "reimage" -> Lab.sources().resolve("controller/explorer/reimage").toString();
+case "plan" -> lab.directory().resolve("operator/saved.plan").toString();
       case "node1", "node2", "node3", "node4", "node5" ->
           lab.inventory().get("/hosts/" + name + "/address");
       case "subnet" -> value("node1", null).replaceFirst("\\d+$", "0/24");

@@ -44,6 +44,11 @@ record Step(
         .collect(Collectors.joining());
   }
 
+  /** Checks whether the command leaves work for an install, even if it succeeds. */
+  boolean leavesDrift() {
+    return runs("stop", "reset") || (runs("remove") && then.isEmpty()) || (runs("reinstall") && !scope().isEmpty());
+  }
+
   Step withoutFault() {
     return new Step(kind, edits, null, run, then);
   }
