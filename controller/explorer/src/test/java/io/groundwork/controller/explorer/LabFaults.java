@@ -26,7 +26,7 @@ record LabFaults(Lab lab, Connections connections) {
   private static final String FILL =
       """
       cp -a /etc/kafka /root/files
-      mount -t tmpfs -o size=1m tmpfs /etc/kafka
+      mount -t tmpfs -o size=1m,mode=755 tmpfs /etc/kafka
       cp -aT /root/files /etc/kafka
       rm -r /root/files
       fallocate -l $(($(stat -f -c '%a * %S' /etc/kafka))) /etc/kafka/.filler

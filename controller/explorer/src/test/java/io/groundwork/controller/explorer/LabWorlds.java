@@ -29,8 +29,9 @@ record LabWorlds(Lab lab) implements Exploration.Worlds {
       snapshot(world.name());
     }
     if (world.isStandby()) {
-      install(World.source());
+      awaitBrokers(World.source());
     }
+    awaitBrokers(world.inventory());
     LabCluster cluster = new LabCluster(lab, world);
     cluster.checkClients(world.inventory(), install(world.inventory()));
     return cluster;
@@ -64,7 +65,13 @@ record LabWorlds(Lab lab) implements Exploration.Worlds {
     }
   }
 
-  /** After a boot, this also waits until the services have started. */
+  private void awaitBrokers(InventoryVersion inventory) {
+    for (String host : inventory.hostsWith("kafka")) {
+      lab.awaitPort(
+          new Placeholders(lab).fill("<" + host + ">:") + (inventory.hasTls() ? 9094 : 9092));
+    }
+  }
+
   private RunResult install(InventoryVersion inventory) throws IOException {
     RunResult install = new Workstation(lab).run(inventory, "install");
     if (install.exit() != 0) {

@@ -164,9 +164,7 @@ final class Operator {
     if (step.runs("install")) {
       return step.scope().isEmpty();
     }
-    boolean leavesDrift =
-        step.leavesDrift()
-            || (result.faulted() && !step.fault().costsReplicas());
+    boolean leavesDrift = step.leavesDrift() || (result.faulted() && !step.fault().costsReplicas());
     return !leavesDrift && condition == Condition.VERIFIED && used.getFirst().equals(verified);
   }
 

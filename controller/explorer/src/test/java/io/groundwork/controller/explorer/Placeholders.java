@@ -31,7 +31,7 @@ record Placeholders(Lab lab) {
     return switch (name) {
       case "lab" -> lab.directory().toString();
       case "reimage" -> Lab.sources().resolve("controller/explorer/reimage").toString();
-case "plan" -> lab.directory().resolve("operator/saved.plan").toString();
+      case "plan" -> lab.directory().resolve("operator/saved.plan").toString();
       case "node1", "node2", "node3", "node4", "node5" ->
           lab.inventory().get("/hosts/" + name + "/address");
       case "subnet" -> value("node1", null).replaceFirst("\\d+$", "0/24");

@@ -46,7 +46,9 @@ record Step(
 
   /** Checks whether the command leaves work for an install, even if it succeeds. */
   boolean leavesDrift() {
-    return runs("stop", "reset") || (runs("remove") && then.isEmpty()) || (runs("reinstall") && !scope().isEmpty());
+    return runs("stop", "reset")
+        || (runs("remove") && then.isEmpty())
+        || (runs("reinstall") && !scope().isEmpty());
   }
 
   Step withoutFault() {

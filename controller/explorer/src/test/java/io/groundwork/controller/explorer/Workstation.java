@@ -57,7 +57,12 @@ record Workstation(Lab lab) {
     }
     append("=== " + arguments + " with " + inventory.tree());
     return Groundwork.start(
-        Map.of("XDG_STATE_HOME", folder().toString(), "EXPLORED_LAB", lab.directory().getFileName().toString()), words.toArray(String[]::new));
+        Map.of(
+            "XDG_STATE_HOME",
+            folder().toString(),
+            "EXPLORED_LAB",
+            lab.directory().getFileName().toString()),
+        words.toArray(String[]::new));
   }
 
   /** Waits for the nth event, and returns whether the command still runs. */

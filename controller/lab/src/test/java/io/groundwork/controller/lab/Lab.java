@@ -98,7 +98,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Waits for a service to start, because verify allows only the time of an election. */
-  void awaitPort(String hostAndPort) {
+  public void awaitPort(String hostAndPort) {
     String connect = ": </dev/tcp/" + hostAndPort.replace(':', '/');
     asRoot("node1", "timeout 120 bash -c 'until " + connect + "; do sleep 0.3; done'");
   }
