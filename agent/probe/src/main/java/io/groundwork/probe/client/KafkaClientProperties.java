@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +114,7 @@ public final class KafkaClientProperties {
       settings.remove("ssl.truststore.location");
       settings.put(
           "ssl.truststore.certificates",
-          read(GIVEN_AUTHORITY) + "\n" + read(certificateDirectory() + "/authority.pem"));
+          read(GIVEN_AUTHORITY) + "\n" + read(certificateDirectory(DIRECTORIES) + "/authority.pem"));
     }
     settings.put("security.protocol", "SASL_SSL");
     settings.put("sasl.mechanism", "SCRAM-SHA-512");
@@ -140,19 +142,35 @@ public final class KafkaClientProperties {
 
   /** Returns a number that changes when the host gets another key. */
   static long keyVersion() {
-    return Path.of(certificateDirectory(), "host.pem").toFile().lastModified();
+    return Path.of(certificateDirectory(DIRECTORIES), "host.pem").toFile().lastModified();
   }
 
-  private static String certificateDirectory() {
-    return DIRECTORIES.stream()
-        .filter(each -> Files.exists(Path.of(each, "host.pem")))
+  /**
+   * Returns the first directory with a certificate, preferring one that has not expired. A broker's
+   * is renewed only after the gates of the controllers have passed.
+   */
+  static String certificateDirectory(List<String> directories) {
+    List<String> present =
+        directories.stream().filter(each -> Files.exists(Path.of(each, "host.pem"))).toList();
+    return present.stream()
+        .filter(each -> !hasExpired(Path.of(each, "host.pem")))
         .findFirst()
-        .orElse(DIRECTORIES.get(0));
+        .orElse((present.isEmpty() ? directories : present).get(0));
+  }
+
+  private static boolean hasExpired(Path certificate) {
+    try {
+      String first = Files.readString(certificate).lines().findFirst().orElse("");
+      return Instant.parse(first.replace("Valid until ", "")).isBefore(Instant.now());
+    } catch (IOException | DateTimeParseException e) {
+      // Kafka's client reads the file next, and reports what is wrong with it.
+      return false;
+    }
   }
 
   /** Uses the certificate of this host, with which its own service proves who it is. */
   private static void addCertificates(Map<String, Object> settings) {
-    String directory = certificateDirectory();
+    String directory = certificateDirectory(DIRECTORIES);
     settings.put("security.protocol", "SSL");
     settings.put("ssl.keystore.type", "PEM");
     settings.put("ssl.keystore.location", directory + "/host.pem");
