@@ -49,6 +49,12 @@
     @template.console.topics(page = page)
     @template.console.consumers(page = page)
   @endif
+  @for(var runbook : page.runbooks())
+    <section class="runbook" data-view="${runbook.page()}" hidden>
+      <h2 tabindex="-1">${runbook.page()}</h2>
+      <pre>${runbook.text()}</pre>
+    </section>
+  @endfor
 </main>
 </div>
 `)

@@ -41,4 +41,7 @@
     </li>
   @endif
   </ul>
+  @for(var runbook : page.runbooks())
+    <p class="next"><a href="#${runbook.page()}">Runbook: ${runbook.title()}</a></p>
+  @endfor
 </section>

@@ -114,7 +114,9 @@ public final class KafkaClientProperties {
       settings.remove("ssl.truststore.location");
       settings.put(
           "ssl.truststore.certificates",
-          read(GIVEN_AUTHORITY) + "\n" + read(certificateDirectory(DIRECTORIES) + "/authority.pem"));
+          read(GIVEN_AUTHORITY)
+              + "\n"
+              + read(certificateDirectory(DIRECTORIES) + "/authority.pem"));
     }
     settings.put("security.protocol", "SASL_SSL");
     settings.put("sasl.mechanism", "SCRAM-SHA-512");

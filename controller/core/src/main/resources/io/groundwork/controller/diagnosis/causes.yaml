@@ -23,7 +23,7 @@
 - name: file-system-full
   pattern: '^No room in (?<path>/[^:\n]*): (?<free>\d+ MB) free of (?<size>\d+ MB) at (?<at>[^\n]+)$'
   means: "the disk is full: ${path} has ${free} free of ${size}, on ${at}"
-  next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/disks.md.
+  next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/runbook-disk.md.
   lasts: true
 
 - name: download-failed

@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes the ways out of a full disk that docs/disks.md shows, on a cluster of one host. */
+/** Takes the ways out of a full disk that docs/runbook-disk.md shows, on a cluster of one host. */
 @Tag(Suite.MOVES)
 @OnLab(LabState.BARE)
 class FullDiskIT {
@@ -61,7 +61,7 @@ class FullDiskIT {
     TopicPartition junk = fill("junk");
     anEnlargedDiskIsNotBlamed();
 
-    assertThat(run(3, "install")).contains("the disk is full", "docs/disks.md");
+    assertThat(run(3, "install")).contains("the disk is full", "docs/runbook-disk.md");
     lab.asRoot("node1", "systemctl stop kafka; cd /data/2/" + junk + " && rm 0*");
     run(0, "install");
     inventory.remove(TOPICS + "/junk");

@@ -25,12 +25,14 @@ final class WorkerMetrics {
               "ConnectTaskFailed",
               "sum by (cluster, connector) ({__name__=~\"kafka_connect_(tasks|connector)\",$c,state=\"failed\"}) > 0",
               "connector {{ $labels.connector }} or a task of it has failed, and does not restart by itself",
-              "Run 'groundwork status' for the cause"),
+              "Run 'groundwork status' for the cause",
+              "docs/connectors.md#what-if-a-task-has-failed"),
           new Alert(
               "ConnectRebalancing",
               "kafka_connect_rebalancing{$c} > 0",
               "the worker on {{ $labels.host }} has been sharing out tasks for a minute",
-              "Run 'groundwork status', and read the worker's log"));
+              "Run 'groundwork status', and read the worker's log",
+              "docs/connect.md#how-do-workers-restart"));
 
   private WorkerMetrics() {}
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.report.console;
 
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
+import io.groundwork.controller.report.Runbook;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.console.MachineCard.ProcessRow;
 import io.groundwork.controller.report.page.PageAssets;
@@ -200,6 +201,17 @@ public final class ConsolePage {
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
+  }
+
+  private @Nullable Runbook runbook(ProblemRow problem) {
+    return absentBroker(problem) == null ? Runbook.of(problem.line()) : Runbook.BROKER;
+  }
+
+  /**
+   * Returns the runbooks of all problems. The page contains them, so a saved file has them, too.
+   */
+  public List<Runbook> runbooks() {
+    return problems.stream().map(this::runbook).filter(Objects::nonNull).distinct().toList();
   }
 
   /** Returns the address of a topic or group within the page. */

@@ -150,7 +150,7 @@
     const views = Array.from(page.querySelectorAll('[data-view]'));
     const isOne = Object.hasOwn(LISTS, kind);
     const view = views.find((each) => each.dataset.view === (isOne ? LISTS[kind] : kind)) || views[0];
-    page.querySelector('#to-' + view.dataset.view).setAttribute('aria-current', 'page');
+    page.querySelector('#to-' + CSS.escape(view.dataset.view))?.setAttribute('aria-current', 'page');
     Object.assign(page.querySelector('#lost'), {hidden: !isLost, textContent: isLost ? LOST : ''});
     if (isOne && view !== views[0]) showOne(view, kind, name);
     for (const each of views) {

@@ -127,4 +127,17 @@ class ConsoleBrowserTest {
     follow("Consumers", "#table-consumers", "group-39");
     follow("group-0", "[data-view=consumers]", "topic-0 49 2,049 ▲ +1,000", "200 of 5,000 rows");
   }
+
+  @Test
+  void aProblemLinksToTheTextOfItsRunbook() throws Exception {
+    cluster.lines.add(new StatusLine("kafka", "node2", "away", Level.ERROR, "failed"));
+    System.setProperty("groundwork.checkout", "..");
+    try {
+      open(cluster);
+    } finally {
+      System.clearProperty("groundwork.checkout");
+    }
+
+    follow("Runbook: A broker is down", ".runbook:not([hidden])", "groundwork start");
+  }
 }

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.KafkaUsage.TopicLimits;
 import io.groundwork.agent.query.TopicState.Partition;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Runbook;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.console.MachineCard.Presence;
 import io.groundwork.controller.report.console.MachineCard.ProcessRow;
@@ -183,5 +184,23 @@ class ConsolePageTest {
     assertThat(machine.with(List.of(free, needed), List.of()).stop()).isEqualTo(needed.stop());
     assertThat(machine.with(List.of(free, unchecked), List.of()).stop()).isNull();
     assertThat(machine.with(List.of(), List.of()).stop()).isNull();
+  }
+
+  @Test
+  void problemsLeadToEachOfTheirRunbooksOnce() {
+    line("kafka-controller", null, "one active controller", Level.PASS, "3000 is active");
+    line("kafka", null, "not asked", Level.WARNING, "zookeeper has no majority");
+    line("kafka-connect", null, "mirror web", Level.ERROR, "90 s behind");
+    line("hosts", "storage1", "away", Level.ERROR, "no recent run");
+    assertThat(cluster.page().runbooks()).isEmpty();
+
+    line("hosts", "node1", "away", Level.ERROR, "no recent run");
+    line("kafka", "node2", "away", Level.ERROR, "kafka.service is failed");
+    line("kafka", "node3", "log-dir-offline", Level.ERROR, "node3: /data/2 is offline");
+    line("kafka", null, "not asked", Level.WARNING, "kafka-controller has no majority");
+    line("security", "node3", "certificate", Level.WARNING, "its certificate expired");
+    line("security", null, "retired-keys", Level.WARNING, "old keys are valid");
+    line("kafka-connect", null, "mirror prod", Level.ERROR, "the source cannot be read; …");
+    assertThat(cluster.page().runbooks()).containsExactlyInAnyOrder(Runbook.values());
   }
 }

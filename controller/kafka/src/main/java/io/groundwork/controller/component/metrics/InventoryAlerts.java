@@ -9,8 +9,9 @@ public interface InventoryAlerts {
    * A rule for Prometheus. It fires after a minute, and is critical.
    *
    * @param query {@code $c} stands for the selection of the cluster
+   * @param runbook the page of the manual that says what to do
    */
-  record Alert(String name, String query, String summary, String action) {}
+  record Alert(String name, String query, String summary, String action, String runbook) {}
 
   List<Alert> alerts(Inventory inventory);
 }

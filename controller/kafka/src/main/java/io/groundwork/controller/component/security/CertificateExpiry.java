@@ -39,13 +39,18 @@ final class CertificateExpiry {
   /** Checks the files of a host. */
   static void check(PlanContext planContext, Host host, HostIdentity identity, Findings findings) {
     Facts facts = planContext.facts(host);
+    Instant now = Instant.ofEpochMilli(facts.clockMillis());
     Instant own = end(facts, identity.keyPath());
     if (own != null) {
       new HostCheck(findings, host.name(), RENEWED)
-          .warning("its certificate expires at " + own, WHY, "Run install, which renews it.");
+          .warning(
+              "its certificate " + expiry(own, now),
+              WHY,
+              own.isBefore(now)
+                  ? "Renew it: docs/runbook-certificate.md shows how."
+                  : "Run install, which renews it.");
     }
     Instant given = writtenEnd(facts, GivenCertificates.PATH);
-    Instant now = Instant.ofEpochMilli(facts.clockMillis());
     if (given != null
         && host.has(EncryptedServices.BROKER)
         && GivenCertificates.of(planContext.inventory())
@@ -53,7 +58,7 @@ final class CertificateExpiry {
             .isPresent()) {
       new HostCheck(findings, host.name(), "clients-certificate")
           .warning(
-              "the certificate that it shows to clients expires at " + given,
+              "the certificate that it shows to clients " + expiry(given, now),
               "they cannot connect afterwards",
               "Renew it in the folder components.security.certificates, and run install.");
     }
@@ -63,10 +68,14 @@ final class CertificateExpiry {
     if (authority != null && !isKnown) {
       new HostCheck(findings, host.name(), AUTHORITY)
           .warning(
-              "the cluster's CA expires at " + authority,
+              "the cluster's CA " + expiry(authority, now),
               WHY,
               "Replace it: docs/security.md shows how.");
     }
+  }
+
+  private static String expiry(Instant end, Instant now) {
+    return (end.isBefore(now) ? "expired at " : "expires at ") + end;
   }
 
   /** Returns when a certificate expires if that is soon; otherwise null. */

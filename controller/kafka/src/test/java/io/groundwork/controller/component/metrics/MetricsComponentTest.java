@@ -13,6 +13,7 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,9 @@ class MetricsComponentTest {
               assertThat(rule.at("/annotations/summary").asText()).isNotEmpty();
               assertThat(rule.at("/annotations/action").asText()).isNotEmpty();
             });
+    assertThat(yaml.readTree(texts.get("alerts.yaml")).findValuesAsText("runbook"))
+        .contains("docs/runbook-broker.md", "docs/runbook-disk.md", "docs/runbook-quorum.md")
+        .allSatisfy(page -> assertThat(Path.of("..", page)).exists());
     JsonNode dashboard = yaml.readTree(texts.get("dashboard.json"));
     assertThat(dashboard.path("panels")).hasSizeGreaterThan(5);
     assertThat(dashboard.at("/panels/0/datasource/uid").asText()).isEqualTo("${source}");

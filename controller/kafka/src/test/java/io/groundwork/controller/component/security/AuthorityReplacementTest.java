@@ -126,4 +126,19 @@ class AuthorityReplacementTest {
             tuple(NODE, "its certificate expires at " + soon),
             tuple(NODE, "the cluster's CA expires at " + soon));
   }
+
+  @Test
+  void anExpiredCertificateLeadsToItsRunbook() {
+    long clock = cluster.planContext().facts(cluster.host(NODE)).clockMillis();
+    Instant past = Instant.ofEpochMilli(clock).minusSeconds(1);
+    cluster.facts(NODE).file(HOST + "#Valid until ", "Valid until " + past);
+    Findings findings = new Findings();
+    PlanContextBuilder.component(SECURITY).checkExpiry(cluster.planContext(), findings);
+    assertThat(findings.all())
+        .extracting(Finding::seen, Finding::action)
+        .containsExactly(
+            tuple(
+                "its certificate expired at " + past,
+                "Renew it: docs/runbook-certificate.md shows how."));
+  }
 }

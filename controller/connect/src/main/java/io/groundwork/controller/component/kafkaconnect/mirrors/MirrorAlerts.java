@@ -25,7 +25,8 @@ public final class MirrorAlerts {
                   + limit.duration().toMillis()
                   + ")",
               "the mirror " + mirror.name() + " copies messages that are older than " + limit,
-              "Run 'groundwork status'"));
+              "Run 'groundwork status'",
+              "docs/mirror.md#is-the-standby-usable"));
       alerts.add(
           new Alert(
               "MirrorStalled",
@@ -39,7 +40,8 @@ public final class MirrorAlerts {
                   + " of "
                   + inventory.cluster()
                   + " reads nothing from its source",
-              "Run 'groundwork status'; after a fail-over, remove the mirror and write these files again"));
+              "Run 'groundwork status'; after a fail-over, remove the mirror and write these files again",
+              "docs/runbook-site.md"));
     }
     return alerts;
   }

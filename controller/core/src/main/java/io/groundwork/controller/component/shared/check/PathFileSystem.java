@@ -135,7 +135,7 @@ public final class PathFileSystem {
           "the disk is full: a service with data there cannot write, and does not start",
           "Free some space on "
               + mount.path()
-              + ", or use a larger disk. If it has only a broker's files, see docs/disks.md.");
+              + ", or use a larger disk. If it has only a broker's files, see docs/runbook-disk.md.");
     } else if (there != null && !there.entries().isEmpty()) {
       check.warning(seen, "the service will need more space soon", "Free some space.");
     } else {

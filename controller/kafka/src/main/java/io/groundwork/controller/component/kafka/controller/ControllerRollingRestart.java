@@ -204,8 +204,8 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
                 ? "start with an empty cluster: groundwork reset --delete-data "
                     + planContext.inventory().cluster()
                     + ", then groundwork install."
-                : "every broker still has a copy of the metadata: docs/kafka.md, 'When most"
-                    + " controllers have lost their data', says how to restore it."));
+                : "every broker still has a copy of the metadata: docs/runbook-quorum.md"
+                    + " says how to restore it."));
   }
 
   private static Finding dataLost(Controller controller) {

@@ -156,6 +156,6 @@ public record OfflineDirectories(Brokers brokers) {
   private static String action(Broker broker) {
     return "Check the disk, its free space and the permissions. Then run 'groundwork restart --only kafka --limit "
         + broker.name()
-        + "'. If the disk has died, take the directory out of the host's kafka.log_dirs, and run install. If it is full, see docs/disks.md.";
+        + "'. If the disk has died, take the directory out of the host's kafka.log_dirs, and run install. If it is full, see docs/runbook-disk.md.";
   }
 }
