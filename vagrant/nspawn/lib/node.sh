@@ -43,7 +43,7 @@ node_start() {
 node_reimage() {
   local node=$1 dir path
   dir=$(node_dir "$1")
-  ! is_vm "$1" || die 5 "$1 is a virtual machine" "Only containers can be reimaged."
+  if is_vm "$1"; then vm_reimage "$@"; return; fi
   shift
   node_stop KILL "$node"
   rm -rf --one-file-system "$dir/kept"

@@ -21,10 +21,25 @@ vm_disks() {
   [ "$(node_family "$1")" = vm ] || cp -a "$(containers_path)/containerd" "$dir/root/var/lib"
   mke2fs -q -F -t ext4 -L root -d "$dir/root" "$dir/disk.img.new" 6G >/dev/null
   truncate -s 2G "$dir/data.img"
-  cat /proc/sys/kernel/random/uuid >"$dir/uuid"
+  [ -f "$dir/uuid" ] || cat /proc/sys/kernel/random/uuid >"$dir/uuid"
   umount "$dir/root"
   rm -rf --one-file-system "$dir/upper" "$dir/work"
   mv "$dir/disk.img.new" "$dir/disk.img"
+}
+
+# vm_reimage NODE: a new system disk. The data disk stays, and the two exchange their names, as they may under another kernel.
+vm_reimage() {
+  local dir
+  dir=$(node_dir "$1")
+  [ $# -eq 1 ] || die 5 "$1 is a virtual machine, which keeps only its data disk" "Leave out --keep-data."
+  node_stop KILL "$1"
+  rm -f "$dir/disk.img" "$dir/made"
+  if [ -f "$dir/swapped" ]; then rm "$dir/swapped"; else touch "$dir/swapped"; fi
+  node_prepare "$1"
+  sed -i 's,^/dev/vda ,LABEL=root ,' "$dir/root/etc/fstab"
+  bridge_up
+  node_start "$1"
+  node_answers "$1"
 }
 
 # The packages as a disk image, kept beside them.
@@ -37,8 +52,9 @@ vm_repository_disk() {
 }
 
 vm_boot() {
-  local dir pid cpus=2
+  local dir pid cpus=2 first=system second=data root=/dev/vda
   dir=$(node_dir "$1")
+  [ ! -f "$dir/swapped" ] || first=data second=system root=/dev/vdb
   # One thread emulates all processors, so a second one only costs time. kubeadm requires it of control planes, but not of workers.
   [ "$(node_family "$1")" != kubernetes-vm ] || cpus=1
   group_kill "$(group "$1")"
@@ -48,11 +64,13 @@ vm_boot() {
   # Without AVX, programs use instructions that are emulated faster.
   setsid "$here/lib/in-group" "$(group "$1")" qemu-system-x86_64 -name "$name-$1" -machine q35 -accel tcg,thread=single \
     -cpu max,-avx,-avx2 -smp "$cpus" -m 2048 -uuid "$(cat "$dir/uuid")" -nodefaults -no-user-config -display none \
-    -kernel "$dir/vmlinuz" -initrd "$dir/initrd.img" -append "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet $kernel_options" \
+    -kernel "$dir/vmlinuz" -initrd "$dir/initrd.img" -append "root=$root rw console=ttyS0 net.ifnames=0 quiet $kernel_options" \
     -serial stdio -chardev pipe,id=monitor,path="$dir/monitor" -mon chardev=monitor,mode=readline \
-    -drive file="$dir/disk.img",if=virtio,format=raw,cache=unsafe \
-    -drive file="$dir/data.img",if=virtio,format=raw,cache=unsafe \
-    -drive file="$(repository_path debian).img",if=virtio,format=raw,readonly=on \
+    -drive file="$dir/disk.img",if=none,id=system,format=raw,cache=unsafe \
+    -drive file="$dir/data.img",if=none,id=data,format=raw,cache=unsafe \
+    -drive file="$(repository_path debian).img",if=none,id=packages,format=raw,readonly=on \
+    -device "virtio-blk-pci,drive=$first,serial=$first" -device "virtio-blk-pci,drive=$second,serial=$second" \
+    -device virtio-blk-pci,drive=packages,serial=packages \
     -netdev tap,id=cable,ifname="$(tap "$1")",script=no,downscript=no \
     -device virtio-net-pci,netdev=cable,romfile=,mac="$(vm_mac "$1")" -device virtio-rng-pci \
     </dev/null >"$dir/console.log" 2>&1 9>&- &

@@ -92,6 +92,9 @@ public final class Suite {
   /** From vagrant up to a verified cluster, with machines that come and go. */
   static final String VAGRANT = "vagrant";
 
+  /** New operating systems under Kubernetes and under an NFS server. */
+  static final String REINSTALL_ROLES = "reinstall-roles";
+
   /** Virtual machines with their own kernel. */
   static final String MACHINES = "machines";
 
