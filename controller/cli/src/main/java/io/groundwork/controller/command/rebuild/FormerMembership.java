@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Ends what is left of a host's membership, on the machine and in its clusters, so that it can join
@@ -65,15 +66,19 @@ record FormerMembership(
   /**
    * Adds to the plan what the clusters have forgotten with the member, and other hosts set, such as
    * the labels of a node. It differs only after {@link #deregister}.
+   *
+   * @param clusters all of the host, because an interrupted run may have joined without it
    */
-  ClusterPlan withRegistration(ClusterPlan plan) {
+  ClusterPlan withRegistration(ClusterPlan plan, List<MemberRecovery> clusters) {
+    Predicate<Resource> isLost =
+        resource -> clusters.stream().anyMatch(each -> each.isLostWithRegistration(resource));
     List<Phase> phases = new ArrayList<>(plan.phaseList().phases());
     for (Phase whole :
         PhaseList.of(context, hosts, hosts.facts().keySet(), context.selectedComponents())
             .phases()) {
       Map<String, List<Resource>> lost = new LinkedHashMap<>(whole.resourcesByHost());
       lost.remove(host.name());
-      lost.replaceAll((other, all) -> all.stream().filter(this::isLost).toList());
+      lost.replaceAll((other, all) -> all.stream().filter(isLost).toList());
       lost.values().removeIf(List::isEmpty);
       if (!lost.isEmpty()) {
         // The gates of a component's last phase may wait for them.
@@ -84,9 +89,5 @@ record FormerMembership(
     return phases.size() == plan.phaseList().phases().size()
         ? plan
         : new Planner(context).plan(new PhaseList(phases), hosts);
-  }
-
-  private boolean isLost(Resource resource) {
-    return away.stream().anyMatch(each -> each.isLostWithRegistration(resource));
   }
 }

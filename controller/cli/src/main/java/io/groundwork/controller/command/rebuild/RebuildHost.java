@@ -141,7 +141,7 @@ final class RebuildHost {
     review.forgetData(lost.all());
     keys.record();
     new StageRunner(context, gateRunner.withTimeouts(this::timeout))
-        .finish(former.withRegistration(plan));
+        .finish(former.withRegistration(plan, recoveries));
     review.recordData();
     note(
         "the host is back in its cluster: all gates (health checks) passed"

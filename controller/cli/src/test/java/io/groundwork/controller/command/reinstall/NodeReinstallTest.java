@@ -140,6 +140,19 @@ class NodeReinstallTest {
             "w1 apply " + JOIN);
   }
 
+  @Test
+  void aNodeThatHasJoinedGetsItsLabelsInTheContinuedRun() {
+    String labels = "labels of node w1";
+    FakeSession first = scenario.nodes.get("cp1");
+    scenario.limit = List.of("w1");
+    first.drift.put(labels, Drift.of("label", "", "so"));
+    first.stuck.add(labels);
+    reinstall(3);
+    first.stuck.clear();
+    reinstall(0);
+    assertThat(first.drift).doesNotContainKey(labels);
+  }
+
   /** An interrupted run may have set them aside already. */
   @Test
   void theFormerFilesOnTheDiskOfEtcdAreNotMissed() {
