@@ -1,5 +1,6 @@
 # Runs Groundwork at the end of `vagrant up`. Any Vagrantfile can require this file: see docs/vagrant.md.
 require "digest"
+require "fileutils"
 require "json"
 require "vagrant/util/env"
 
@@ -67,6 +68,7 @@ module Groundwork
       @roles = roles
       @archives = archives.to_s
       @names = machines && Array(machines).map(&:to_sym)
+      @created = []
       @lock = Mutex.new
     end
 
@@ -76,25 +78,30 @@ module Groundwork
       return if ARGV.any?(/\A--(no-provision|provision-with)/)
 
       @lock.synchronize do
-        @creates_machine ||= machine.id.nil?
+        @created << machine if machine.id.nil?
         next if @env
 
         @env = env
         @ui = Vagrant::UI::Prefixed.new(env.ui, "groundwork")
         @record = Record.new(env.local_data_path)
         vagrant = Process.pid
-        at_exit { run if Process.pid == vagrant && $!.is_a?(SystemExit) && $!.success? }
+        at_exit { finish($!) if Process.pid == vagrant }
       end
     end
 
     private
+
+    def finish(outcome)
+      @created.select(&:id).each { |machine| FileUtils.touch(created_marker(machine)) }
+      run if outcome.is_a?(SystemExit) && outcome.success?
+    end
 
     def run
       machines = running_machines
       absent = names - machines.map(&:name)
       if absent.any?
         @ui.warn("Nothing was installed or verified, because these machines do not run: #{absent.join(', ')}. Run: vagrant up #{absent.join(' ')}")
-      elsif inventory_file.exist? || @creates_machine || ARGV.any?(/\A(--)?provision\z/)
+      elsif inventory_file.exist? || machines.all? { |machine| created_marker(machine).exist? } || ARGV.any?(/\A(--)?provision\z/)
         install(machines)
       else
         @ui.warn("The machines were left as they are, because there is no #{@inventory}. To write it and install, run: vagrant provision")
@@ -103,6 +110,11 @@ module Groundwork
       @ui.error(e.message)
       @env.ui.machine("error-exit", e.class.to_s, e.message)
       exit e.status_code
+    end
+
+    # A machine from before these triggers, or from --no-provision, lacks this file. It may hold a cluster of another inventory.
+    def created_marker(machine)
+      machine.data_dir.join("groundwork_created")
     end
 
     def names

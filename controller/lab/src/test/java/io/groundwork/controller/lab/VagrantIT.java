@@ -110,7 +110,8 @@ class VagrantIT {
         """
             .formatted(Lab.sources().resolve("vagrant/groundwork"), VagrantSandbox.TARBALLS);
     Files.writeString(sandbox.file("Vagrantfile"), vagrantfile);
-    assertThat(sandbox.run(5, "vagrant up"))
+    assertThat(sandbox.run(0, "vagrant up --no-provision")).doesNotContain(INSTALL);
+    assertThat(sandbox.run(5, "vagrant provision"))
         .contains("my-broker · no private network", "config.vm.network \"private_network\"");
 
     String card =
@@ -123,7 +124,6 @@ class VagrantIT {
     assertThat(sandbox.run(0, "vagrant reload")).contains("left as they are", "vagrant provision");
     sandbox.run(0, "../groundwork init --vagrant --archives '" + VagrantSandbox.TARBALLS + "'");
     assertThat(sandbox.file("hosts.yaml")).content().doesNotContain("lxc", "spare");
-    assertThat(sandbox.run(0, "vagrant up --no-provision")).doesNotContain(INSTALL);
 
     // Vagrant can give a machine another port without a trace in its files.
     sandbox.run(0, "sed -i 's/Port 22/Port 2200/' .vagrant/machines/*/lxc/groundwork_ssh_config");
