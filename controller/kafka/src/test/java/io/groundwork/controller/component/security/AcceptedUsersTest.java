@@ -100,7 +100,7 @@ class AcceptedUsersTest {
   @Test
   void moreUsersKeepTheirAccessWithAWarning() {
     cluster.hosts().set(USERS, users(76));
-    assertThat(warnings()).singleElement().asString().contains("76 users");
+    assertThat(warnings()).singleElement().asString().contains("76 mTLS users");
     assertThat(cluster.client(name(0)).reaches(broker())).isTrue();
   }
 
