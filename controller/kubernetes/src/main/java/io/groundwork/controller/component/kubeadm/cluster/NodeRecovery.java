@@ -54,11 +54,9 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
 
   @Override
   public List<Gate> othersHealthyGates() {
+    String gate = isControlPlane() ? "node can rejoin" : "control planes upgraded";
     return refusal()
-        .map(
-            each ->
-                List.<Gate>of(
-                    new Refused(host.name(), "node can rejoin", each.why() + ". " + each.next())))
+        .map(each -> List.<Gate>of(new Refused(host.name(), gate, each.why() + ". " + each.next())))
         .or(() -> replacement().map(ControlPlaneReplacement::gates))
         .orElseGet(this::removalGates);
   }
