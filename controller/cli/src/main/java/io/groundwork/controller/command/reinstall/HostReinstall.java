@@ -170,6 +170,7 @@ record HostReinstall(
     }
     ChangeReview review =
         new ChangeReview(context, ChangingCommand.REBUILD)
+            .inRound()
             .actingOn(new Target(Set.of(name()), context.selectedComponents(), false));
     review.identify(hosts);
     FormerSystem former = copies.record().of(host).formerSystem();

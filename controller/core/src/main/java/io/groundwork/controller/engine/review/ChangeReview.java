@@ -46,6 +46,7 @@ public final class ChangeReview {
   private @Nullable OlderInventory older;
   private @Nullable RunRecords runRecords;
   private Target target;
+  private boolean isInRound;
 
   public ChangeReview(RunContext context, ChangingCommand command) {
     this(context, command, null, DataDecisions.NONE);
@@ -65,6 +66,12 @@ public final class ChangeReview {
     this.dataReview = new DataReview(context, decisions);
     this.unlisted = new UnlistedHosts(context, command);
     this.target = new Target(context.changeableHosts(), context.selectedComponents(), false);
+  }
+
+  /** Marks this as one turn of a round, whose own review has warned of an older inventory. */
+  public ChangeReview inRound() {
+    isInRound = true;
+    return this;
   }
 
   /** Names what the command acts on, if that is not all that the run may change. */
@@ -153,7 +160,9 @@ public final class ChangeReview {
 
   private void warnIfOlder(PlanContext hosts, @Nullable IntendedChange change) {
     older = new OlderInventory(context, command, hosts, host -> records.isOfCluster(hosts, host));
-    older.findings(change).stream().filter(warned::add).forEach(context::report);
+    if (!isInRound) {
+      older.findings(change).stream().filter(warned::add).forEach(context::report);
+    }
   }
 
   private IntendedChange requirePassed() {
