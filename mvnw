@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Runs the Maven that .mvn/wrapper/maven-wrapper.properties pins, and downloads it once.
+# MVNW_REPOURL names a mirror of Maven Central.
+set -euo pipefail
+
+property() { sed -n "s/^$1=//p" "$(dirname "${BASH_SOURCE[0]}")/.mvn/wrapper/maven-wrapper.properties"; }
+
+die() {
+  echo "mvnw: $1" >&2
+  exit 1
+}
+
+url=$(property distributionUrl)
+sha256=$(property distributionSha256Sum)
+[[ -z ${MVNW_REPOURL:-} ]] || url=${MVNW_REPOURL%/}/${url#*/maven2/}
+home=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/$sha256
+
+download() (
+  mkdir -p "${home%/*}"
+  work=$(mktemp -d "$home.XXXXXX")
+  trap 'rm -rf "$work"' EXIT
+  curl -fsSL -o "$work/maven.tar.gz" "$url" || die "cannot download Maven with curl. Set MVNW_REPOURL to a mirror of Maven Central."
+  sha256sum --check --status <<<"$sha256  $work/maven.tar.gz" || die "the download does not have the SHA-256 $sha256. Check the mirror or proxy."
+  tar -xzf "$work/maven.tar.gz" -C "$work" --no-same-owner
+  # Another run may have finished its download first.
+  mv -T "$work"/apache-maven-* "$home" || [[ -d $home ]]
+)
+
+[[ -d $home ]] || download
+# The lab's scripts call mvn, too.
+PATH=$home/bin:$PATH exec "$home/bin/mvn" "$@"
