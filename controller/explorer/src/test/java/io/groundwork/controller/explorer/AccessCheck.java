@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 
-/** Logs in with the present and the retired credentials of users, brokers and workers. */
+/**
+ * Logs in with the present and the retired credentials of users, brokers, workers and connectors.
+ */
 final class AccessCheck {
   private static final String LOGIN = "sasl.jaas.config";
   private static final String HOSTS_RENEWAL = "security/renewal";
@@ -120,8 +122,8 @@ final class AccessCheck {
               Connections.certificate(read[1])));
     }
     for (String host : inventory.hostsWith("kafka-connect")) {
-      Properties worker = new Properties();
-      worker.load(new StringReader(lab.asRoot(host, "cat /etc/kafka-connect/worker.properties")));
+      Properties worker = properties(host, "/etc/kafka-connect/worker.properties");
+      found.addAll(ofConnectors(host));
       found.add(
           new Credential(
               "the workers",
@@ -130,5 +132,28 @@ final class AccessCheck {
               Connections.password(worker.getProperty(LOGIN))));
     }
     return found;
+  }
+
+  private List<Credential> ofConnectors(String host) throws IOException {
+    List<Credential> found = new ArrayList<>();
+    for (String file :
+        lab.asRoot(host, "find /etc/kafka-connect -path '*/secrets/*.properties'")
+            .lines()
+            .toList()) {
+      String entry = file.endsWith("/sink.properties") ? "connectors/sink" : "mirrors/east";
+      found.add(
+          new Credential(
+              file,
+              "password",
+              "kafka-connect/" + entry + "/renewal",
+              Connections.password(properties(host, file).getProperty("admin.override." + LOGIN))));
+    }
+    return found;
+  }
+
+  private Properties properties(String host, String file) throws IOException {
+    Properties read = new Properties();
+    read.load(new StringReader(lab.asRoot(host, "cat " + file)));
+    return read;
   }
 }

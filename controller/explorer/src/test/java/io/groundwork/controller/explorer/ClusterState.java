@@ -23,7 +23,10 @@ record ClusterState(Set<String> lines) {
               "^\\S+ (process|key) ",
               "groundwork-record",
               "password",
-              "groundwork.generation",
+              "groundwork.generation| = # secrets=",
+              // One generation of keys, and the digest that covers it. Two are an unfinished
+              // lock-out.
+              "GROUNDWORK_KEYS=[0-9.]+ |GROUNDWORK_UNIT=",
               "/zoo.cfg.dynamic",
               " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));
 

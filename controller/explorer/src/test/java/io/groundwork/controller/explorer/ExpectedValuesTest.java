@@ -107,6 +107,17 @@ class ExpectedValuesTest {
             "+ kafka topic orders retention.ms = 8");
   }
 
+  @Test
+  void theGenerationOfKeysMayDifferButNoOlderOneMayBeAccepted() {
+    String line =
+        "node1 line /etc/systemd/system/kafka.service = Environment=GROUNDWORK_KEYS=%s GROUNDWORK_RENEWAL=1";
+    ClusterState fresh = new ClusterState(Set.of(line.formatted("1.1")));
+    assertThat(new ClusterState(Set.of(line.formatted("2.1"))).differencesFromFresh(fresh, TLS))
+        .isEmpty();
+    assertThat(new ClusterState(Set.of(line.formatted("2.1,1.1"))).differencesFromFresh(fresh, TLS))
+        .hasSize(1);
+  }
+
   private static InventoryVersion renewal(int number) {
     return TLS.with(Map.of(RENEWAL, Yaml.MAPPER.valueToTree(number)));
   }
