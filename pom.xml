@@ -49,6 +49,7 @@
     <jte-plugin.version>3.2.3</jte-plugin.version>
     <auto-service.version>1.1.1</auto-service.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <ascii-table.version>1.12.1</ascii-table.version>
     <!-- Tests on real hosts: those of the main job run in every build, the others with -Dsuite=NAME or -Pfull. -->
@@ -161,6 +162,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

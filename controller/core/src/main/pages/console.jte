@@ -1,4 +1,5 @@
 @import io.groundwork.controller.report.console.ConsolePage
+@import io.groundwork.controller.report.console.RunbookHtml
 @import io.groundwork.controller.report.page.PageFormat
 @param ConsolePage page
 @param boolean isLive
@@ -51,8 +52,8 @@
   @endif
   @for(var runbook : page.runbooks())
     <section class="runbook" data-view="${runbook.page()}" hidden>
-      <h2 tabindex="-1">${runbook.page()}</h2>
-      <pre>${runbook.text()}</pre>
+      <h2 tabindex="-1">${runbook.title()} <small>${runbook.page()}</small></h2>
+      $unsafe{RunbookHtml.of(runbook.text())}
     </section>
   @endfor
 </main>
