@@ -9,6 +9,8 @@ import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,49 +46,62 @@ final class PathEvidence {
   Map<String, Facts.FileFact> of(List<String> paths) throws IOException {
     Map<String, Facts.FileFact> facts = new TreeMap<>();
     for (String requestedPath : paths) {
-      if (ReadAccess.isRequest(requestedPath)) {
-        Facts.FileFact access = ReadAccess.answer(requestedPath, root, view);
-        if (access != null) {
-          facts.put(requestedPath, access);
-        }
-        continue;
-      }
-      if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
-        facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
-        continue;
-      }
-      if (DataEvidence.isRequest(requestedPath)) {
-        DataEvidence data = DataEvidence.answer(requestedPath, view);
-        facts.put(
-            requestedPath,
-            new Facts.FileFact("other", 0, 0, "", data.content(), data.outdated(), false));
-        continue;
-      }
-      if (requestedPath.equals(Facts.DISK_CONTENTS)) {
-        String text = DiskContent.text(view.diskContents());
-        facts.put(requestedPath, new Facts.FileFact("other", 0, 0, "", text, List.of(), false));
-        continue;
-      }
-      if (requestedPath.endsWith(Facts.FileFact.VERSION)) {
-        version(requestedPath, facts);
-        continue;
-      }
-      int some = requestedPath.indexOf(LINES);
-      if (some >= 0) {
-        String word = requestedPath.substring(some);
-        for (String path : expandFiles(requestedPath.substring(0, some))) {
-          lines(path + word, path, word.substring(LINES.length()), facts);
-        }
-        continue;
-      }
-      for (String path : expandDirectories(requestedPath)) {
-        PathStatus pathStatus = view.stat(path);
-        if (pathStatus != null) {
-          facts.put(path, fact(path, pathStatus));
-        }
+      try {
+        read(requestedPath, facts);
+      } catch (DirectoryIteratorException e) {
+        throw e.getCause();
+      } catch (IOException e) {
+        // An error in the middle of a file, as from a failed disk, does not name the file.
+        throw e instanceof FileSystemException
+            ? e
+            : new IOException(requestedPath.split(LINES, 2)[0] + ": " + e.getMessage(), e);
       }
     }
     return facts;
+  }
+
+  private void read(String requestedPath, Map<String, Facts.FileFact> facts) throws IOException {
+    if (ReadAccess.isRequest(requestedPath)) {
+      Facts.FileFact access = ReadAccess.answer(requestedPath, root, view);
+      if (access != null) {
+        facts.put(requestedPath, access);
+      }
+      return;
+    }
+    if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
+      facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
+      return;
+    }
+    if (DataEvidence.isRequest(requestedPath)) {
+      DataEvidence data = DataEvidence.answer(requestedPath, view);
+      facts.put(
+          requestedPath,
+          new Facts.FileFact("other", 0, 0, "", data.content(), data.outdated(), false));
+      return;
+    }
+    if (requestedPath.equals(Facts.DISK_CONTENTS)) {
+      String text = DiskContent.text(view.diskContents());
+      facts.put(requestedPath, new Facts.FileFact("other", 0, 0, "", text, List.of(), false));
+      return;
+    }
+    if (requestedPath.endsWith(Facts.FileFact.VERSION)) {
+      version(requestedPath, facts);
+      return;
+    }
+    int some = requestedPath.indexOf(LINES);
+    if (some >= 0) {
+      String word = requestedPath.substring(some);
+      for (String path : expandFiles(requestedPath.substring(0, some))) {
+        lines(path + word, path, word.substring(LINES.length()), facts);
+      }
+      return;
+    }
+    for (String path : expandDirectories(requestedPath)) {
+      PathStatus pathStatus = view.stat(path);
+      if (pathStatus != null) {
+        facts.put(path, fact(path, pathStatus));
+      }
+    }
   }
 
   /** Runs a program, if it exists. Its output is the content, also if that is an error message. */
