@@ -1,5 +1,6 @@
 @import io.groundwork.controller.report.Event.Level
 @import io.groundwork.controller.report.Format
+@import io.groundwork.controller.report.console.Consequences
 @import io.groundwork.controller.report.console.ConsolePage
 @param ConsolePage page
 <section id="problems" aria-labelledby="problems-head" hidden="${page.problems().isEmpty()}">
@@ -30,6 +31,13 @@
         @endif
         @if(problem.command() != null)
           <p class="next"><code>${page.command(problem.command())}</code></p>
+        @endif
+        @if(!problem.consequences().isEmpty())
+          <ul class="consequences" aria-label="Consequences">
+          @for(var consequence : problem.consequences())
+            <li>${consequence.component()} · ${consequence.subject()} · ${Consequences.summary(consequence)}</li>
+          @endfor
+          </ul>
         @endif
       </div>
     </li>

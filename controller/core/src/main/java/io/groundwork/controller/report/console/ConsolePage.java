@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The page of the console at one moment. Its texts must be masked already. */
@@ -127,7 +128,10 @@ public final class ConsolePage {
         : Objects.requireNonNullElse(picture.checkedAt(), picture.readAt());
   }
 
-  /** Returns the last line of status. Without the answers of the clusters, it is never healthy. */
+  /**
+   * Counts the problems without their consequences. Without the answers of the clusters, it is
+   * never healthy.
+   */
   public String verdict() {
     int errors = count(Level.ERROR);
     if (errors == 0 && isChecking()) {
@@ -196,7 +200,7 @@ public final class ConsolePage {
     return machines().stream()
         .filter(machine -> machine.name().equals(problem.line().host()))
         .flatMap(machine -> machine.processes().stream())
-        .filter(process -> problem.isAbsenceOf(process.component()))
+        .filter(process -> ProblemRow.isAbsence(problem.line(), process.component()))
         .map(this::broker)
         .filter(Objects::nonNull)
         .findFirst()
@@ -204,6 +208,9 @@ public final class ConsolePage {
   }
 
   private @Nullable Runbook runbook(ProblemRow problem) {
+    if (problem.failure() != null && problem.failure().nextStep().contains(Runbook.DISK.page())) {
+      return Runbook.DISK;
+    }
     return absentBroker(problem) == null ? Runbook.of(problem.line()) : Runbook.BROKER;
   }
 
@@ -211,7 +218,15 @@ public final class ConsolePage {
    * Returns the runbooks of all problems. The page contains them, so a saved file has them, too.
    */
   public List<Runbook> runbooks() {
-    return problems.stream().map(this::runbook).filter(Objects::nonNull).distinct().toList();
+    return problems.stream()
+        .flatMap(
+            problem ->
+                Stream.concat(
+                    Stream.ofNullable(runbook(problem)),
+                    problem.consequences().stream().map(Runbook::of)))
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
   }
 
   /** Returns the address of a topic or group within the page. */

@@ -5,8 +5,10 @@ import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure why its host cannot be read
  * @param command the arguments of the next command; null if the text or an earlier row names it
+ * @param consequences the lines that follow from this one, and have no row of their own
  */
 public record ProblemRow(
-    StatusLine line, Event.@Nullable Failed failure, @Nullable String command) {
+    StatusLine line,
+    Event.@Nullable Failed failure,
+    @Nullable String command,
+    List<StatusLine> consequences) {
   private static final String AWAY = "away";
   private static final String HOSTS = "hosts";
 
@@ -35,7 +41,17 @@ public record ProblemRow(
             .toList();
     boolean isMemberAway = lines.stream().anyMatch(line -> line.subject().equals(AWAY));
     Set<String> named = new HashSet<>();
+    Map<StatusLine, List<StatusLine>> consequences = new HashMap<>();
+    List<StatusLine> causes = new ArrayList<>();
     for (StatusLine line : lines) {
+      StatusLine cause = Consequences.cause(line, picture);
+      if (cause == null) {
+        causes.add(line);
+      } else {
+        consequences.computeIfAbsent(cause, each -> new ArrayList<>()).add(line);
+      }
+    }
+    for (StatusLine line : causes) {
       Event.Failed failure =
           unexplained.stream()
               .filter(each -> line.component().equals(HOSTS))
@@ -45,11 +61,15 @@ public record ProblemRow(
       unexplained.remove(failure);
       String command = command(line, isMemberAway, startable);
       rows.add(
-          new ProblemRow(line, failure, command != null && named.add(command) ? command : null));
+          new ProblemRow(
+              line,
+              failure,
+              command != null && named.add(command) ? command : null,
+              consequences.getOrDefault(line, List.of())));
     }
     for (Event.Failed failure : unexplained) {
       StatusLine line = new StatusLine(HOSTS, failure.host(), "not read", Level.ERROR, "");
-      rows.add(0, new ProblemRow(line, failure, "status"));
+      rows.add(0, new ProblemRow(line, failure, "status", List.of()));
     }
     return rows;
   }
@@ -83,8 +103,8 @@ public record ProblemRow(
         + line.subject();
   }
 
-  /** Checks whether the row says that a machine, or this component's process on it, is away. */
-  boolean isAbsenceOf(String component) {
+  /** Checks whether a line says that a machine, or this component's process on it, is away. */
+  static boolean isAbsence(StatusLine line, String component) {
     return line.subject().equals(AWAY)
         && (line.component().equals(HOSTS) || line.component().equals(component));
   }

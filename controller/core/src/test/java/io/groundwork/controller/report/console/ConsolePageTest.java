@@ -49,9 +49,8 @@ class ConsolePageTest {
             "kafka · node3 away: install",
             "nfs · node1 away: install --only nfs --limit node1",
             "hosts · node4 away: check --limit node4",
-            "kafka · members: null",
             "kafka · no spare: null");
-    assertThat(cluster.page().verdict()).isEqualTo("Needs attention: 5 problems");
+    assertThat(cluster.page().verdict()).isEqualTo("Needs attention: 4 problems");
     assertThat(cluster.page().file()).contains("cannot be reached · no route · Look.");
   }
 
@@ -202,5 +201,55 @@ class ConsolePageTest {
     line("security", null, "retired-keys", Level.WARNING, "old keys are valid");
     line("kafka-connect", null, "mirror prod", Level.ERROR, "the source cannot be read; …");
     assertThat(cluster.page().runbooks()).containsExactlyInAnyOrder(Runbook.values());
+  }
+
+  @Test
+  void aStoppedBrokerIsOneProblemThatNamesItsPartitionsOnce() {
+    cluster.topic("orders", 3, 0);
+    cluster.read(5).broker(1, Presence.AWAY);
+    line("kafka", null, "members", Level.ERROR, "2 of 3 running");
+    line("kafka", "node2", "away", Level.ERROR, "kafka.service is failed");
+    line(
+        "kafka",
+        null,
+        "partitions in sync",
+        Level.ERROR,
+        "3 of 3 partitions not in full ISR: orders-0; offline: 1 (orders-0)");
+    line("kafka", null, "topics ready", Level.ERROR, "without a leader, or not in sync: orders-0");
+    line("kafka", null, "must not stop", Level.WARNING, "node1, node3: orders-0 needs it");
+
+    String page = cluster.page().file();
+
+    assertThat(cluster.page().verdict()).isEqualTo("Needs attention: 1 problem");
+    assertThat(page.substring(page.indexOf("id=\"problems\""), page.indexOf("id=\"machines\"")))
+        .contains("2 of 3 running", "not in full ISR; offline: 1", "must not stop · node1, node3")
+        .containsOnlyOnce("orders-0");
+  }
+
+  @Test
+  void aMachineThatIsAwayExplainsOnlyWhatFollowsInItsOwnClusters() {
+    line("hosts", "node2", "away", Level.ERROR, "no recent run");
+    line("kafka", null, "members", Level.ERROR, "2 of 3 running");
+    line("kafka", null, "users and rights", Level.ERROR, "shop cannot log in");
+    line("zookeeper", null, "one leader", Level.ERROR, "leaders: []");
+
+    assertThat(cluster.page().problems())
+        .extracting(ProblemRow::title)
+        .containsExactly(
+            "hosts · node2 away", "kafka · users and rights", "zookeeper · one leader");
+  }
+
+  @Test
+  void aHostThatCannotBeReadForItsDiskLeadsToTheDisksRunbook() {
+    line("hosts", "node2", "away", Level.ERROR, "no recent run");
+    cluster.failures.add(
+        new Event.Failed(
+            "node2",
+            "a disk returns errors",
+            "/data/2: Input/output error",
+            "Follow docs/runbook-disk.md.",
+            4));
+
+    assertThat(cluster.page().runbooks()).containsExactly(Runbook.DISK);
   }
 }
