@@ -83,7 +83,7 @@ final class AgentStarter {
       if (!tried.add(report.home().path())) {
         throw missingError(report);
       }
-      NodeRequirements.checkSpace(host.name(), report, runtime);
+      AgentRequirements.checkSpace(host.name(), report, runtime);
       upload(connection, runtime.agent(), report.home().path());
       outcome = start(runtime);
     }
@@ -92,7 +92,7 @@ final class AgentStarter {
 
   private NodeReport checked(Outcome outcome) {
     NodeReport report = Objects.requireNonNull(outcome.report);
-    NodeRequirements.check(host.name(), report);
+    AgentRequirements.check(host.name(), report);
     return report;
   }
 

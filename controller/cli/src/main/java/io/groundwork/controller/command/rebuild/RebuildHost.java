@@ -1,7 +1,6 @@
 package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -11,9 +10,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
-import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
-import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
@@ -27,8 +24,6 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
-import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -109,7 +104,8 @@ final class RebuildHost {
     // A member that an earlier rebuild has started has already joined its cluster again.
     List<MemberRecovery> away =
         recoveries.stream()
-            .filter(r -> r.isAway(planContext.facts(host)) || !serves(plan, r.component()))
+            .filter(
+                r -> r.isAway(planContext.facts(host)) || !rebuild.serves(r.component()::equals))
             .toList();
     healthCheck.accept(context, away);
     Optional<Phase> mounts = MountStage.phase(planContext, Set.of(host.name()));
@@ -173,25 +169,6 @@ final class RebuildHost {
     run(review, mounted);
   }
 
-  /** The installation of the one host. */
-  private record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway)
-      implements IntendedChange {
-    @Override
-    public boolean isEmpty() {
-      return !isAway && (!plan.hasDrift() || serves(plan));
-    }
-
-    @Override
-    public List<Finding> ownFindings() {
-      boolean isBroker =
-          plan.phaseList().phases().stream()
-              .anyMatch(
-                  each ->
-                      each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
-      return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
-    }
-  }
-
   private Map<String, Facts> inOrder(Map<String, Facts> facts) {
     Map<String, Facts> ordered = new LinkedHashMap<>();
     for (String name : context.runInputs().inventory().hosts().keySet()) {
@@ -232,35 +209,6 @@ final class RebuildHost {
         .map(memberRecovery -> memberRecovery.bytesToCopy(nodeQueries))
         .findFirst()
         .orElse(OptionalLong.empty());
-  }
-
-  /**
-   * Checks whether all services of the host run. If so, the host is in use and was not reinstalled,
-   * even if it has drifted.
-   */
-  private static boolean serves(ClusterPlan plan) {
-    return run(services(plan));
-  }
-
-  private static boolean serves(ClusterPlan plan, String component) {
-    return run(
-        services(plan).stream()
-            .filter(item -> item.hostPhase().phase().component().equals(component))
-            .toList());
-  }
-
-  private static List<ClusterPlan.Item> services(ClusterPlan plan) {
-    return plan.itemsByHost().values().stream()
-        .flatMap(List::stream)
-        .filter(item -> item.resource() instanceof Service)
-        .toList();
-  }
-
-  private static boolean run(List<ClusterPlan.Item> services) {
-    return !services.isEmpty()
-        && services.stream()
-            .allMatch(
-                i -> i.observation().error() == null && !i.observation().drift().needsStart());
   }
 
   private void verifyUnchanged(ClusterPlan plan) {

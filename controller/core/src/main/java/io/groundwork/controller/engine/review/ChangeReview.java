@@ -4,26 +4,19 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
-import io.groundwork.controller.engine.apply.PendingStages;
-import io.groundwork.controller.engine.apply.PendingTakeovers;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
-import io.groundwork.controller.engine.gate.ClockCorrect;
-import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +30,9 @@ public final class ChangeReview {
   private final ChangingCommand command;
   private final ClusterRecords records;
   private final DataReview dataReview;
-  private final UnlistedHosts unlisted;
+  private final ReviewRounds rounds;
   private final Map<String, Facts> identified = new HashMap<>();
   private final Set<Finding> warned = new HashSet<>();
-  private final Set<String> losses = new LinkedHashSet<>();
-  private final Set<String> outages = new LinkedHashSet<>();
   private @Nullable IntendedChange passed;
   private @Nullable OlderInventory older;
   private @Nullable RunRecords runRecords;
@@ -64,7 +55,7 @@ public final class ChangeReview {
     this.command = command;
     this.records = new ClusterRecords(context, formerName);
     this.dataReview = new DataReview(context, decisions);
-    this.unlisted = new UnlistedHosts(context, command);
+    this.rounds = new ReviewRounds(context, command, records, dataReview, identified);
     this.target = new Target(context.changeableHosts(), context.selectedComponents(), false);
   }
 
@@ -90,7 +81,7 @@ public final class ChangeReview {
     if (!identified.keySet().containsAll(hosts.facts().keySet())) {
       identified.putAll(hosts.facts());
       try {
-        stopAtError(Round.IDENTITY, hosts);
+        rounds.stopAtError(Round.IDENTITY, hosts, target);
       } catch (RunAbortedException e) {
         warnIfOlder(hosts, null);
         if (Exemptions.reason(command, ReviewCheck.DATA).isEmpty()) {
@@ -123,29 +114,18 @@ public final class ChangeReview {
   /** Does the same, but returns a plan that is refused, too, so that it can be shown. */
   public <C extends IntendedChange> C show(PlanContext hosts, Function<PlanContext, C> planner) {
     passed = null;
-    losses.clear();
-    outages.clear();
     identify(hosts);
 
     C change;
     try {
-      stopAtError(Round.HOSTS, hosts);
+      rounds.stopAtError(Round.HOSTS, hosts, target);
       change = planner.apply(hosts);
     } catch (RunAbortedException e) {
       warnIfOlder(hosts, null);
       throw e;
     }
     warnIfOlder(hosts, change);
-    boolean passes = context.report(change.ownFindings());
-    for (ReviewCheck check : checks(Round.PLAN)) {
-      boolean isMet = context.report(run(check, change));
-      passes &= isMet;
-      if (!isMet && check == ReviewCheck.DATA) {
-        // The later checks would advise an install, which cannot bring data back.
-        break;
-      }
-    }
-    passed = passes ? change : null;
+    passed = rounds.checkPlan(change, target) ? change : null;
     return change;
   }
 
@@ -188,9 +168,7 @@ public final class ChangeReview {
     List<String> sentences = new ArrayList<>(records.question());
     OlderInventory history = Objects.requireNonNull(older);
     sentences.addAll(history.question());
-    sentences.addAll(unlisted.question());
-    sentences.addAll(losses);
-    sentences.addAll(outages);
+    sentences.addAll(rounds.question());
     sentences.addAll(question);
     if (!sentences.isEmpty()) {
       UserConsent.ask(context, consent, String.join(" ", sentences));
@@ -227,85 +205,5 @@ public final class ChangeReview {
               new HostRecords(context, command, identified));
     }
     return runRecords;
-  }
-
-  private void stopAtError(Round round, PlanContext hosts) {
-    for (ReviewCheck check : checks(round)) {
-      if (!context.report(run(check, new IntendedChange.InCluster(hosts, false)))) {
-        throw new RunAbortedException("the review has found errors");
-      }
-    }
-  }
-
-  private List<ReviewCheck> checks(Round round) {
-    return Stream.of(ReviewCheck.values())
-        .filter(check -> check.round == round && Exemptions.reason(command, check).isEmpty())
-        .toList();
-  }
-
-  private List<? extends Event> run(ReviewCheck check, IntendedChange change) {
-    context.cancellation().throwIfCancelled();
-    if (check.round == Round.PLAN
-        && change.isEmpty()
-        && change.removal() == null
-        && change.outage() == null
-        && !change.deletesData()) {
-      // An export or a volume can lose its data without any drift.
-      return switch (check) {
-        case DATA -> dataReview.check(change.plan(), List.of(), losses);
-        case DELETION -> losses.isEmpty() ? List.of() : records.checkDeletion();
-        default -> List.of();
-      };
-    }
-    ClusterPlan plan = change.plan();
-    PlanContext hosts = plan.planContext();
-    RunContext own = context.withInventory(hosts.inventory());
-    ComponentChecks components = new ComponentChecks(own);
-    return switch (check) {
-      case MACHINE -> new MachineIdentity(own).check(hosts);
-      case CLUSTER -> records.check(hosts);
-      case INSTALLED ->
-          new InstalledCheck(context, command, target, identified)
-              .findings(unlisted).stream().filter(warned::add).toList();
-      case TAKEOVER_BEGUN ->
-          PendingTakeovers.hasBegun(hosts) ? List.of() : PendingTakeovers.refusals(hosts);
-      case TAKEOVER_FINISHED ->
-          PendingTakeovers.hasBegun(hosts) ? PendingTakeovers.refusals(hosts) : List.of();
-      case FORMER_MEMBERS -> components.formerMembers(hosts);
-      case REQUIREMENTS -> components.requirements(hosts);
-      case EDITS -> components.edits(hosts);
-      case MEMBERS -> components.members(hosts);
-      case STAGES -> new PendingStages(own, hosts).refusals();
-      case REMOVAL -> components.removal(change);
-      case DEPENDANTS -> new StorageDependants(context).check(change, outages);
-      case TAKEOVERS -> PendingTakeovers.check(own, plan);
-      case DATA -> dataReview.check(plan, change.membersWithoutData(context.sessionPool()), losses);
-      case FILES -> ChangedFiles.findings(change.inventoryPlan());
-      case CHANGES ->
-          Stream.<Event>concat(
-                  new ComponentRecords(own).check(command, plan).stream(),
-                  components.changes(plan, losses).stream())
-              .toList();
-      case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
-      case START -> components.start(change.inventoryPlan());
-      case CONDITIONS ->
-          Stream.concat(
-                  components.conditions(hosts, false).stream(),
-                  new DownloadChecks(own).of(plan).stream())
-              .toList();
-      case AVAILABILITY -> change.availability(context.sessionPool());
-      case CLOCKS -> ClockCorrect.afterReboots(own, plan);
-      case DELETION ->
-          change.deletesData() || !losses.isEmpty() ? checkDeletion(change) : List.of();
-    };
-  }
-
-  private List<Finding> checkDeletion(IntendedChange change) {
-    List<Finding> findings = new ArrayList<>(records.checkDeletion());
-    IntendedChange.Removal removal = change.removal();
-    if (removal != null && change.deletesData()) {
-      findings.addAll(dataReview.checkDeletion(removal));
-    }
-    return findings;
   }
 }

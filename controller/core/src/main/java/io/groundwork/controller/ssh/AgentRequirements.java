@@ -4,7 +4,7 @@ import io.groundwork.controller.runtime.AgentRuntime;
 import io.groundwork.controller.session.SessionException;
 
 /** Checks whether a node can run the agent, before anything is uploaded. */
-final class NodeRequirements {
+final class AgentRequirements {
   // The free space that an upload needs in addition to the archive and its content: overhead of the
   // file system, and Groundwork's records.
   private static final long SPARE = 32L * 1024 * 1024;
@@ -12,7 +12,7 @@ final class NodeRequirements {
   /** The probe's archive and content, rounded up. It may not be built yet. */
   private static final long PROBE = 96L * 1024 * 1024;
 
-  private NodeRequirements() {}
+  private AgentRequirements() {}
 
   /**
    * Checks what every runtime needs.

@@ -1,0 +1,46 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The installation of the one host, as the review sees it.
+ *
+ * @param isAway whether the host has yet to join a cluster, even if its services run
+ */
+record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway) implements IntendedChange {
+  /** A host whose services all run is in use and was not reinstalled, even if it has drifted. */
+  @Override
+  public boolean isEmpty() {
+    return !isAway && (!plan.hasDrift() || serves(component -> true));
+  }
+
+  @Override
+  public List<Finding> ownFindings() {
+    boolean isBroker =
+        plan.phaseList().phases().stream()
+            .anyMatch(
+                each -> each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
+    return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
+  }
+
+  /** Checks whether these components have services on the host, and all of them run. */
+  boolean serves(Predicate<String> components) {
+    List<ClusterPlan.Item> services =
+        plan.itemsByHost().values().stream()
+            .flatMap(List::stream)
+            .filter(item -> item.resource() instanceof Service)
+            .filter(item -> components.test(item.hostPhase().phase().component()))
+            .toList();
+    return !services.isEmpty()
+        && services.stream()
+            .map(ClusterPlan.Item::observation)
+            .allMatch(seen -> seen.error() == null && !seen.drift().needsStart());
+  }
+}

@@ -1,0 +1,153 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.PendingStages;
+import io.groundwork.controller.engine.apply.PendingTakeovers;
+import io.groundwork.controller.engine.gate.ClockCorrect;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.review.ReviewCheck.Round;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.RunAbortedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs the checks of a {@link ChangeReview}, and collects what they add to its question. */
+final class ReviewRounds {
+  private final RunContext context;
+  private final ChangingCommand command;
+  private final ClusterRecords records;
+  private final DataReview dataReview;
+  private final Map<String, Facts> identified;
+  private final UnlistedHosts unlisted;
+  private final Set<Finding> warned = new HashSet<>();
+  private final Set<String> losses = new LinkedHashSet<>();
+  private final Set<String> outages = new LinkedHashSet<>();
+
+  /**
+   * @param identified the facts of the hosts that the review has seen, to which it adds
+   */
+  ReviewRounds(
+      RunContext context,
+      ChangingCommand command,
+      ClusterRecords records,
+      DataReview dataReview,
+      Map<String, Facts> identified) {
+    this.context = context;
+    this.command = command;
+    this.records = records;
+    this.dataReview = dataReview;
+    this.identified = identified;
+    this.unlisted = new UnlistedHosts(context, command);
+  }
+
+  /** Reports the findings about a change, and returns whether it has no error. */
+  boolean checkPlan(IntendedChange change, Target target) {
+    losses.clear();
+    outages.clear();
+    boolean passes = context.report(change.ownFindings());
+    for (ReviewCheck check : checks(Round.PLAN)) {
+      boolean isMet = context.report(run(check, change, target));
+      passes &= isMet;
+      if (!isMet && check == ReviewCheck.DATA) {
+        // The later checks would advise an install, which cannot bring data back.
+        break;
+      }
+    }
+    return passes;
+  }
+
+  /** Returns the sentences about the change that was checked last. */
+  List<String> question() {
+    return Stream.of(unlisted.question(), losses, outages).flatMap(Collection::stream).toList();
+  }
+
+  /** Runs a round that needs no plan, and ends the run at its first error. */
+  void stopAtError(Round round, PlanContext hosts, Target target) {
+    for (ReviewCheck check : checks(round)) {
+      if (!context.report(run(check, new IntendedChange.InCluster(hosts, false), target))) {
+        throw new RunAbortedException("the review has found errors");
+      }
+    }
+  }
+
+  private List<ReviewCheck> checks(Round round) {
+    return Stream.of(ReviewCheck.values())
+        .filter(check -> check.round == round && Exemptions.reason(command, check).isEmpty())
+        .toList();
+  }
+
+  private List<? extends Event> run(ReviewCheck check, IntendedChange change, Target target) {
+    context.cancellation().throwIfCancelled();
+    if (check.round == Round.PLAN
+        && change.isEmpty()
+        && change.removal() == null
+        && change.outage() == null
+        && !change.deletesData()) {
+      // An export or a volume can lose its data without any drift.
+      return switch (check) {
+        case DATA -> dataReview.check(change.plan(), List.of(), losses);
+        case DELETION -> losses.isEmpty() ? List.of() : records.checkDeletion();
+        default -> List.of();
+      };
+    }
+    ClusterPlan plan = change.plan();
+    PlanContext hosts = plan.planContext();
+    RunContext own = context.withInventory(hosts.inventory());
+    ComponentChecks components = new ComponentChecks(own);
+    return switch (check) {
+      case MACHINE -> new MachineIdentity(own).check(hosts);
+      case CLUSTER -> records.check(hosts);
+      case INSTALLED ->
+          new InstalledCheck(context, command, target, identified)
+              .findings(unlisted).stream().filter(warned::add).toList();
+      case TAKEOVER_BEGUN ->
+          PendingTakeovers.hasBegun(hosts) ? List.of() : PendingTakeovers.refusals(hosts);
+      case TAKEOVER_FINISHED ->
+          PendingTakeovers.hasBegun(hosts) ? PendingTakeovers.refusals(hosts) : List.of();
+      case FORMER_MEMBERS -> components.formerMembers(hosts);
+      case REQUIREMENTS -> components.requirements(hosts);
+      case EDITS -> components.edits(hosts);
+      case MEMBERS -> components.members(hosts);
+      case STAGES -> new PendingStages(own, hosts).refusals();
+      case REMOVAL -> components.removal(change);
+      case DEPENDANTS -> new StorageDependants(context).check(change, outages);
+      case TAKEOVERS -> PendingTakeovers.check(own, plan);
+      case DATA -> dataReview.check(plan, change.membersWithoutData(context.sessionPool()), losses);
+      case FILES -> ChangedFiles.findings(change.inventoryPlan());
+      case CHANGES ->
+          Stream.<Event>concat(
+                  new ComponentRecords(own).check(command, plan).stream(),
+                  components.changes(plan, losses).stream())
+              .toList();
+      case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
+      case START -> components.start(change.inventoryPlan());
+      case CONDITIONS ->
+          Stream.concat(
+                  components.conditions(hosts, false).stream(),
+                  new DownloadChecks(own).of(plan).stream())
+              .toList();
+      case AVAILABILITY -> change.availability(context.sessionPool());
+      case CLOCKS -> ClockCorrect.afterReboots(own, plan);
+      case DELETION ->
+          change.deletesData() || !losses.isEmpty() ? checkDeletion(change) : List.of();
+    };
+  }
+
+  private List<Finding> checkDeletion(IntendedChange change) {
+    List<Finding> findings = new ArrayList<>(records.checkDeletion());
+    IntendedChange.Removal removal = change.removal();
+    if (removal != null && change.deletesData()) {
+      findings.addAll(dataReview.checkDeletion(removal));
+    }
+    return findings;
+  }
+}
