@@ -13,6 +13,8 @@ import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -170,6 +172,14 @@ class Kafka4EditTest {
     assertThat(FindingText.problems(cluster.preflight("kafka")))
         .containsExactly(
             "E node2 firewall-port: port 9092 changes to 19092, with baseline.firewall: open");
+  }
+
+  @Test
+  void aBlankHostDoesNotAskForTheClusterBecauseItHasNoCertificate() {
+    cluster.facts("node1").wipe("/var/lib").withoutListeners();
+
+    assertThat(Brokers.of(cluster.planContext()).orElseThrow().queryHost()).isEqualTo("node2");
+    assertThat(Controllers.of(cluster.planContext()).orElseThrow().queryHost()).isEqualTo("node2");
   }
 
   @Test

@@ -85,7 +85,12 @@ public record Brokers(
             List.copyOf(all),
             stage,
             MetadataStore.of(planContext, listeners),
-            queryHost(reachable),
+            queryHost(
+                RunningProcess.preferStarted(
+                        all.stream().filter(each -> !unreachable.contains(each.id())).toList(),
+                        Broker::process)
+                    .map(Broker::host)
+                    .toList()),
             new BrokerSet(unreachable, false),
             TopicDefaults.of(hosts, planContext.facts())));
   }

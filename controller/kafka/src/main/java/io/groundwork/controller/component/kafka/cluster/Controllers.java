@@ -308,7 +308,10 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
 
   /** Returns the host that sends queries. */
   public String queryHost() {
-    return queryHost(reachable().stream().map(Controller::host).toList());
+    return queryHost(
+        RunningProcess.preferStarted(reachable(), Controller::process)
+            .map(Controller::host)
+            .toList());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,16 @@ public record RunningProcess(
     List<String> paths = new ArrayList<>(Launch.evidence(unit));
     paths.addAll(StartedProperties.evidence(unit, file, LINES));
     return paths;
+  }
+
+  /**
+   * Returns the members that have ever been started, or else all. The host of a new or reinstalled
+   * one has no certificate yet, so it cannot ask the cluster.
+   */
+  static <M> Stream<M> preferStarted(List<M> members, Function<M, RunningProcess> process) {
+    List<M> started =
+        members.stream().filter(each -> process.apply(each).launch() != null).toList();
+    return (started.isEmpty() ? members : started).stream();
   }
 
   /** Checks whether the process listens on any port now. */
