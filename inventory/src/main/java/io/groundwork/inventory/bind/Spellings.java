@@ -7,12 +7,19 @@ import io.groundwork.inventory.tree.YamlNode.YamlScalar;
 import io.groundwork.inventory.value.DigestText;
 import io.groundwork.inventory.value.UrlLogin;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the usual spellings of settings that are texts: digests, directories, properties. */
 final class Spellings {
   private static final Pattern CONTINUATION = Pattern.compile("\\s\\\\(\\s|\\z)");
+
+  /** The keys of files and folders. An empty path stands for the folder at which paths start. */
+  private static final Set<String> PATHS =
+      Set.of(
+          "archive authority certificates client config file inventory key keytab known_hosts source template vagrant"
+              .split(" "));
 
   private final ProblemList problems;
 
@@ -23,6 +30,14 @@ final class Spellings {
   /** Returns the text in its one form; null if it is invalid, which is reported. */
   @Nullable String read(SettingField field, YamlScalar node) {
     String text = node.text();
+    if (text.isBlank()
+        && field.settingType() instanceof SettingType.Text
+        && PATHS.contains(field.key())) {
+      problems.suspect(
+          List.of(node.location()),
+          field.key() + " is empty",
+          "write its path; an empty one means the same as \".\", not the default");
+    }
     return switch (field.form()) {
       case SHA512 -> digest(node, field.key(), 128);
       case SHA256 -> digest(node, field.key(), 64);

@@ -243,6 +243,25 @@ class CommandLineFactoryTest {
   }
 
   @Test
+  void anEmptyPathIsAnErrorOnlyWhereNoInstallCouldWork() throws IOException {
+    String text =
+        """
+        cluster: x
+        components: {jdk: {archive: ""}, security: {encryption: none, authority: ""}}
+        hosts: {a: {address: 10.0.0.1, roles: [jdk]%s}}
+        """;
+    Path file = directory.resolve("h.yaml");
+
+    Files.writeString(file, text.formatted(", jdk: {archive: jdk.tar.gz}"));
+    assertThat(run("validate", "-i", file.toString())).as(this::output).isZero();
+    assertThat(output()).contains("warning: archive is empty", "warning: authority is empty");
+
+    Files.writeString(file, text.formatted(""));
+    assertThat(run("validate", "-i", file.toString())).isEqualTo(5);
+    assertThat(output()).contains(":2:29", "jdk has no file to install; archive is empty");
+  }
+
+  @Test
   void aMissingInventoryIsAnError() {
     assertThat(run("install", "-i", directory.resolve("none.yaml").toString())).isEqualTo(5);
   }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Warns of key files and archives that are not on this machine. They are only warnings, because a
- * file may be validated on another machine than the one that installs.
+ * file may be validated on another machine than the one that installs. An empty archive is an
+ * error.
  */
 final class MissingFiles {
   private final Inventory inventory;
@@ -54,7 +55,14 @@ final class MissingFiles {
         List<String> place = new ArrayList<>(List.of("hosts", host.name()));
         place.addAll(List.of(spec.component().split("\\.", -1)));
         place.add("archive");
-        check(spec.shown(), folder, place.toArray(String[]::new));
+        if (spec.location().isBlank()) {
+          problems.error(
+              spec.component() + " has no file to install",
+              "write its path or URL",
+              place.toArray(String[]::new));
+        } else {
+          check(spec.shown(), folder, place.toArray(String[]::new));
+        }
       }
     }
   }
