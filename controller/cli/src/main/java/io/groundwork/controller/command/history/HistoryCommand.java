@@ -117,7 +117,9 @@ public final class HistoryCommand implements Callable<Integer> {
           "Give the number of runs to list, for example --last 20.");
     }
     try {
-      wanted().forEach(log -> report.add(past(log)));
+      for (RunLog log : wanted()) {
+        report.add(past(log));
+      }
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -145,7 +147,7 @@ public final class HistoryCommand implements Callable<Integer> {
     return wanted;
   }
 
-  private static Event past(RunLog log) {
+  private static Event past(RunLog log) throws IOException {
     String result = log.atWork() ? "still running" : "did not finish";
     if (log.format().isNewer()) {
       result = "not read: " + log.format().refusal();
@@ -163,7 +165,7 @@ public final class HistoryCommand implements Callable<Integer> {
         log.first("start").text("version"),
         log.ended() ? log.millis() : null,
         log.ended() ? log.exit() : null,
-        (int) log.first("summary").number("changed"),
+        (int) log.countChanges(),
         result);
   }
 

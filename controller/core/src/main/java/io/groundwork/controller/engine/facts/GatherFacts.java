@@ -24,7 +24,6 @@ import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import io.groundwork.inventory.Host;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -180,14 +179,9 @@ final class GatherFacts {
     }
   }
 
-  /** Describes this run to others who find a host locked. */
+  /** Describes this run to others who find a host locked. The host adds the time. */
   private static String lockOwner(RunInfo run) {
-    return "%s by %s (pid %d) since %s"
-        .formatted(
-            run.command(),
-            run.operator(),
-            run.pid(),
-            run.startedAt().truncatedTo(ChronoUnit.SECONDS));
+    return "%s by %s (pid %d)".formatted(run.command(), run.operator(), run.pid());
   }
 
   /** Returns the entry about this run that nodes keep in their history. */

@@ -154,6 +154,17 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
     return ended() ? (int) first("summary").number("exit") : -1;
   }
 
+  /**
+   * Returns the number of changed resources. Without a summary, it reads the file again for that.
+   */
+  public long countChanges() throws IOException {
+    return ended() || format().isNewer()
+        ? first("summary").number("changed")
+        : read(file, Set.of("resource")).entries.stream()
+            .filter(each -> each.text("outcome").equals("changed"))
+            .count();
+  }
+
   /** Returns the command. Older logs have it only in their names. */
   public String command() {
     String command = first("start").text("command");

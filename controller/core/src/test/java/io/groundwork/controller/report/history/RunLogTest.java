@@ -109,4 +109,12 @@ class RunLogTest {
     Path archive = log("20260504-120000-install-1.tar.gz", "x");
     assertThat(new RunLogs(directory).beside(one)).containsExactly(archive);
   }
+
+  @Test
+  void theChangesOfAKilledRunAreCounted() throws IOException {
+    String changed = "{\"event\":\"resource\",\"outcome\":\"changed\"}\n";
+    Path file = log("a.jsonl", START + changed + changed.replace("changed", "same") + changed);
+
+    assertThat(RunLog.glance(file).countChanges()).isEqualTo(2);
+  }
 }
