@@ -48,7 +48,7 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
         new HostCheck(findings, host.name(), "own-machine")
             .error(
                 "Groundwork is running on this machine",
-                "its reboot would end the run",
+                "its shutdown would end the run",
                 "Run the command on another machine, or leave this one out: --limit '!"
                     + host.name()
                     + "'");
@@ -118,7 +118,7 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
         new HostCheck(findings, hosts.get(0), "member-stopped")
             .error(
                 "a service is stopped on each of " + String.join(", ", hosts),
-                "such machines reboot together, but these also serve one cluster",
+                "such machines would be down together, but these also serve one cluster",
                 "Start the services first: groundwork start --limit " + String.join(",", hosts));
       }
     }
@@ -143,7 +143,7 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
         new HostCheck(findings, host.name(), "own-machine")
             .error(
                 "Groundwork reaches " + other.host() + " through this machine",
-                "its reboot would cut that connection",
+                "its shutdown would cut that connection",
                 "Leave it out: --limit '!" + host.name() + "'");
         return;
       }
@@ -157,7 +157,7 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
         new HostCheck(findings, host.name(), PathFileSystem.DATA_PLACE)
             .error(
                 directory + " is in memory or below /tmp",
-                "a reboot would delete the data there",
+                "the data there would not survive a shutdown",
                 "Move the data to a disk, or leave the machine out: --limit '!"
                     + host.name()
                     + "'");
@@ -176,8 +176,8 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
           if (components.contains(phase.component()) && !rebooting.contains(host)) {
             new HostCheck(findings, host, "member-stopped")
                 .error(
-                    phase.component() + " does not run, and this machine is not to reboot",
-                    "the cluster could not be verified after a reboot of another machine",
+                    phase.component() + " does not run, and the round leaves this machine out",
+                    "the cluster could not be verified when another machine is back",
                     "Start it first: groundwork start --limit " + host);
           }
         });

@@ -39,4 +39,10 @@ record FormerSystem(
     return facts.machineId().equals(machineId)
         && facts.files().containsKey(ReinstallRecord.EVIDENCE);
   }
+
+  /** Returns the system once it serves again, so that its empty directories may get files. */
+  FormerSystem inService() {
+    return new FormerSystem(
+        run, machineId, selinux, mounts, users, keptData, List.of(), ownFiles, memberIds);
+  }
 }

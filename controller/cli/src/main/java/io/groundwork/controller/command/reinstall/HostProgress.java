@@ -42,14 +42,20 @@ record HostProgress(
         case INSTALLING ->
             "it is out of service, and no new system has been seen: look at its console. The same command waits for either system, and does not run the program again";
         case RESTORING, REBUILDING ->
-            "it has its new system, but is not back in service. The same command continues here, without the program";
+            "it has its new system, but is not back in service. The same command continues here, without the program. If a refusal asks for --lose, first run groundwork rebuild with that option";
         case DONE -> "it is in service with its new system";
       };
     }
   }
 
   HostProgress at(State next) {
-    return new HostProgress(next, next == State.DONE ? null : former, formerKeys, hostKey);
+    FormerSystem kept =
+        switch (next) {
+          case WAITING, STOPPING -> former == null ? null : former.inService();
+          case INSTALLING, RESTORING, REBUILDING -> former;
+          case DONE -> null;
+        };
+    return new HostProgress(next, kept, formerKeys, hostKey);
   }
 
   HostProgress withHostKey(@Nullable String fingerprint) {

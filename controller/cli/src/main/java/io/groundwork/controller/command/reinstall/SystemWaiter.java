@@ -11,6 +11,7 @@ import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Finds out which system runs on a machine after its program was started. */
@@ -79,7 +80,12 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
                 ANACONDA + " exists",
                 "Its console shows how far it is."));
       }
-      boolean isOld = !progress.hasNewSystem() && progress.formerSystem().matches(facts);
+      // The host's own copy decides: the old system may return after another one was seen.
+      boolean isOld =
+          progress.formerSystem().matches(facts)
+              && !ReinstallRecord.newest(context, Map.of(host.name(), facts))
+                  .of(host)
+                  .hasNewSystem();
       return isOld ? new OldSystem() : new NewSystem();
     } catch (SessionException e) {
       return new NoLogin(e);

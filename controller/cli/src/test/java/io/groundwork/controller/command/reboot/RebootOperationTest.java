@@ -119,7 +119,7 @@ class RebootOperationTest extends RebootScenario {
 
     assertThat(scenario.events(Event.Finding.class))
         .extracting(Event.Finding::why)
-        .containsExactly("a reboot would delete the data there");
+        .containsExactly("the data there would not survive a shutdown");
     assertThat(hostsThat("apply")).isEmpty();
   }
 

@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.Cancellation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,5 +228,53 @@ class ReinstallOperationTest extends ReinstallScenario {
     expect(3, "would be lost with the system disk");
     assertThat(calledFor()).containsExactly("a");
     assertThat(HOSTS).allMatch(this::serves);
+  }
+
+  @Test
+  void aVolumeNoLongerCountsAsEmptyOnceTheOldSystemHasServedAgain() {
+    broker.dataKind = DataDirectory.Kind.VOLUME;
+    layOut("a", DISK, new MachineLayout.DataLocation(DATA, "/", false, 0L, null), 3);
+    node("a").afterApplying.clear();
+    node("a").diskContents += "MOUNT=/data\n";
+    program = host -> Optional.of("it ended with exit code 7");
+    expect(3, "its old system is in service");
+
+    program = this::replaceSystem;
+    replaceSystem("a");
+
+    expect(3, "--lose " + DATA, "groundwork rebuild");
+    assertThat(calledFor()).containsExactly("a");
+  }
+
+  @Test
+  void anOldSystemThatReturnsAfterAnotherWasSeenIsNotReinstalled() {
+    String disks = node("a").diskContents;
+    AtomicReference<String> oldCopy = new AtomicReference<>();
+    program =
+        host -> {
+          oldCopy.set(node(host).facts.build().files().get(ReinstallRecord.EVIDENCE).content());
+          node(host).facts.machineId("rescue").wipe("/var/lib/groundwork");
+          node(host).diskContents = "";
+          return Optional.empty();
+        };
+    expect(3, "a data disk was wiped or lost");
+
+    node("a").facts.machineId("id-of-a").file(ReinstallRecord.EVIDENCE, oldCopy.get());
+    node("a").diskContents = disks;
+    program = this::replaceSystem;
+
+    expect(3, "its old system is in service");
+    expect(0);
+    assertThat(calledFor()).containsExactly("a", "a", "b", "c");
+  }
+
+  @Test
+  void aRefusalThatRebootsShareNamesNoReboot() {
+    machines.get("c").stop(BROKER.unit());
+    scenario.limit = List.of("a");
+
+    expect(3, "member-stopped");
+
+    assertThat(output()).doesNotContain("reboot");
   }
 }

@@ -51,7 +51,7 @@ final class RemovedRoles {
         new HostCheck(findings, host.name(), CHECK)
             .error(
                 member.seen(),
-                "the reboot would stop it without asking whether its cluster can do without it",
+                "the machine's shutdown would stop it without asking whether its cluster can do without it",
                 "Put the role back, or leave the machine out: --limit '!" + host.name() + "'");
       }
     }

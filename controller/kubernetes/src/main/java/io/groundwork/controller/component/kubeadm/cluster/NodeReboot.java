@@ -40,14 +40,14 @@ public final class NodeReboot {
           .error(
               "it is a node of a Kubernetes cluster that the inventory does not describe",
               "Groundwork cannot drain it, so its pods would end without regard for the others",
-              "Drain and reboot it by hand, and " + leaveOut);
+              "Drain it and do the work by hand, and " + leaveOut);
     } else if (node.settings().controlPlane() && controlPlanes < 3) {
       new HostCheck(findings, host.name(), "control-plane-reboot")
           .warning(
               controlPlanes == 1
                   ? "it is the only control plane of the Kubernetes cluster"
                   : "it is one of two control planes, and etcd needs both",
-              "while it reboots, the API does not answer and no pod is started or replaced; pods on"
+              "while it is down, the API does not answer and no pod is started or replaced; pods on"
                   + " other nodes keep running",
               "If that must not happen, use three control planes, or " + leaveOut);
     }
