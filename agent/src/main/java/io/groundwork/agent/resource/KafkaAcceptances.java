@@ -51,6 +51,12 @@ public record KafkaAcceptances(String unit, String brokers, Route route, List<Ac
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Returns the text of a record with these entries. */
+  public static String text(Set<String> keys) {
+    return HEADER
+        + keys.stream().sorted().map(key -> USED + key + "\n").collect(Collectors.joining());
+  }
+
   @Override
   public String id() {
     return "record of accepted losses";
@@ -109,8 +115,7 @@ public record KafkaAcceptances(String unit, String brokers, Route route, List<Ac
     entries.stream().filter(each -> drift.has(each.label())).forEach(each -> keys.add(each.key()));
     // The broker that answered before may not have known all changes yet.
     newlyUsed(node).forEach(each -> keys.add(each.key()));
-    String text = keys.stream().map(key -> USED + key + "\n").collect(Collectors.joining());
     ParentDirectories.make(node, path(unit));
-    node.write(path(unit), (HEADER + text).getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
+    node.write(path(unit), text(keys).getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
   }
 }

@@ -102,6 +102,15 @@ class OlderInventoryTest {
   }
 
   @Test
+  void whatARebuiltHostLacksIsNotListedAsTakenBack() {
+    installBoth();
+
+    assertThat(warnings(with(FIRST), ChangingCommand.REBUILD))
+        .extracting(Finding::why)
+        .containsExactly("the rebuilt host gets the values of the older file");
+  }
+
+  @Test
   void aPlanWarnsAndRecordsNothing() {
     installBoth();
     ReviewScenario hosts = with(FIRST);

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
@@ -24,6 +25,7 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.RecordFiles;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
 final class RebuildHost {
@@ -94,7 +97,9 @@ final class RebuildHost {
     LostDirectories lost = LostDirectories.of(context, planContext, host, rebuild.isEmpty());
     if (rebuild.isEmpty() && !lost.needsConsent()) {
       context.stopAtError(lost.whileInUse());
-      verifyUnchanged(plan);
+      verifyUnchanged(
+          new FormerMembership(context, planContext, host, List.of())
+              .withRegistration(plan, recoveries));
       if (!options.dryRun()) {
         review.confirm(options.consent());
         new KeyRetirement(new StageControl(context)).lockOut(planContext);
@@ -139,6 +144,7 @@ final class RebuildHost {
     new StageRunner(context, gateRunner.withTimeouts(this::timeout))
         .finish(former.withRegistration(plan, recoveries));
     review.recordData();
+    new RecordFiles(context).apply(List.of(UsedAcceptances.copyFor(planContext, host)));
     note(
         "the host is back in its cluster: all gates (health checks) passed"
             + (keys.isNeeded() ? "" : ", and no other host was changed"));
@@ -156,7 +162,7 @@ final class RebuildHost {
       note("rebuild first mounts the disks; a dry run cannot tell what they hold, or what is lost");
       return;
     }
-    review.confirm(options.consent());
+    review.confirmPreparation(options.consent());
     new StageRunner(context).applyIfDrifted(before, List.of(mounts));
     PlanContext mounted = new Preflight(context).refreshFacts(before);
     if (MountStage.phase(mounted, Set.of(host.name())).isPresent()) {
@@ -217,9 +223,12 @@ final class RebuildHost {
       throw context.refuse(
           host.name(),
           "not rebuilt",
-          "its services are running, so the machine was not reinstalled, but it differs from the"
-              + " inventory",
-          "Nothing was changed. Run: groundwork install --limit " + host.name());
+          "its services are running, so it needs no rebuild, but it differs from the inventory",
+          "Nothing was changed. Run: groundwork install --limit "
+              + plan.itemsByHost().keySet().stream()
+                  .filter(plan::hasDrift)
+                  .sorted()
+                  .collect(Collectors.joining(",")));
     }
     note("nothing to do: the machine was not reinstalled, or it has already been rebuilt");
     List<Gate> closed =

@@ -80,6 +80,10 @@ class NodeRebuildTest {
   /** Returns the changes. A kubeadm init would be among them. */
   private List<String> rebuild(String host, String... drifted) {
     connect(host, drifted);
+    return run(host);
+  }
+
+  private List<String> run(String host) {
     scenario.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(
@@ -217,5 +221,15 @@ class NodeRebuildTest {
   void aPendingUpgradeIsRefused() {
     cluster.set("/components/kubeadm/version", "1.34.4");
     assertRefused("newer than a control plane");
+  }
+
+  @Test
+  void aNodeThatHasJoinedWithoutItsLabelsIsNotCalledRebuilt() {
+    connect("w1");
+    scenario.nodes.get("cp1").drift.put("labels of node w1", Drift.of("taint", "", "so"));
+
+    assertThat(run("w1")).isEmpty();
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.events.toString()).contains("groundwork install --limit cp1");
   }
 }

@@ -18,6 +18,7 @@ import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -176,5 +177,27 @@ class RebuildDisksTest {
     assertThat(refusals()).isEmpty();
     assertThat(scenario.journal.of("observe")).isNotEmpty();
     assertThat(scenario.journal.of("apply")).isEmpty();
+  }
+
+  @Test
+  void aRebuildThatIsRefusedAfterTheMountLeavesTheLossOnRecord() {
+    listTheDisk();
+    server.afterApplying.put(
+        "disk /data",
+        node -> {
+          shareIs(DATA, Content.MISSING);
+          node.diskContents = DISK + "MOUNT=/data\n";
+          node.facts.mount("/dev/sdb", "/data", "xfs", 1L << 40);
+        });
+    List<String> applied = new CopyOnWriteArrayList<>();
+    server.onApplied = resource -> applied.add(resource.id());
+
+    rebuild(false);
+
+    assertThat(scenario.events.toString()).contains("--lose /data/share");
+    assertThat(applied)
+        .as("with the new machine id on record, install would create the export empty")
+        .contains("disk /data")
+        .doesNotContain("file " + InstalledHosts.PATH);
   }
 }

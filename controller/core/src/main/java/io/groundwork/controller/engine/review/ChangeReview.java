@@ -164,10 +164,19 @@ public final class ChangeReview {
    * @throws RunAbortedException if the user does not agree
    */
   public void confirm(UserConsent consent, List<String> question) {
-    IntendedChange change = requirePassed();
+    ask(consent, question);
+    records().begin(requirePassed(), Objects.requireNonNull(older), dataReview);
+  }
+
+  /** Allows work after which the change is reviewed again, and so records nothing as installed. */
+  public void confirmPreparation(UserConsent consent) {
+    ask(consent, List.of());
+  }
+
+  private void ask(UserConsent consent, List<String> question) {
+    IntendedChange unused = requirePassed();
     List<String> sentences = new ArrayList<>(records.question());
-    OlderInventory history = Objects.requireNonNull(older);
-    sentences.addAll(history.question());
+    sentences.addAll(Objects.requireNonNull(older).question());
     sentences.addAll(rounds.question());
     sentences.addAll(question);
     if (!sentences.isEmpty()) {
@@ -175,7 +184,6 @@ public final class ChangeReview {
     }
     context.cancellation().throwIfCancelled();
     context.sessionPool().allowChanges();
-    records().begin(change, history, dataReview);
   }
 
   /** Lets the hosts forget data directories whose loss the command has had accepted. */

@@ -125,6 +125,9 @@ final class OlderInventory {
     if (change == null) {
       return "this may be why the run is refused";
     }
+    if (command == ChangingCommand.REBUILD) {
+      return "the rebuilt host gets the values of the older file";
+    }
     List<String> changes = ChangeSummary.of(change.plan());
     if (changes.isEmpty()) {
       return "this run takes nothing back";
