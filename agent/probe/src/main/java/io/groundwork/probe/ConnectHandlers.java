@@ -6,6 +6,7 @@ import io.groundwork.probe.client.KafkaAdmins;
 import io.groundwork.probe.connect.ConnectReader;
 import io.groundwork.probe.connect.ConnectorChanges;
 import io.groundwork.probe.connect.ConnectorWatch;
+import io.groundwork.probe.mirror.ConfigReader;
 import io.groundwork.probe.mirror.ConfigTopic;
 import io.groundwork.probe.mirror.MirrorQueries;
 import io.groundwork.probe.mirror.WriteBlocks;
@@ -32,6 +33,7 @@ final class ConnectHandlers {
         MirrorQuery.FindOwnMessages.class, (q, time) -> new MirrorQueries(time).ownMessages(q));
     table.on(MirrorQuery.ReadConnectors.class, (q, time) -> new MirrorQueries(time).connectors(q));
     table.on(MirrorQuery.StoreRecord.class, (q, time) -> new MirrorQueries(time).store(q));
+    table.on(MirrorQuery.ReadConfigs.class, ConfigReader::read);
     table.on(MirrorQuery.Compare.class, (q, time) -> new MirrorQueries(time).compare(q));
     table.on(MirrorQuery.ReadBacklog.class, (q, time) -> new MirrorQueries(time).backlog(q));
     table.on(MirrorQuery.ReadRights.class, (q, time) -> new MirrorQueries(time).rights(q));

@@ -4,10 +4,12 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.TopicConfigs;
 import io.groundwork.agent.mirror.WriteBlock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a {@link MirrorQuery}. */
@@ -65,6 +67,18 @@ public sealed interface MirrorAnswer extends Answer {
       @Nullable MirrorConnector checkpoints,
       List<String> groups)
       implements MirrorAnswer {}
+
+  /** The settings of topics. Most have the same, so that grouping them keeps the answer short. */
+  record Configs(List<Alike> all) implements MirrorAnswer {
+    /** Topics with equal settings. */
+    public record Alike(TopicConfigs configs, List<String> topics) {}
+
+    public Map<String, TopicConfigs> byTopic() {
+      Map<String, TopicConfigs> byTopic = new TreeMap<>();
+      all.forEach(each -> each.topics().forEach(topic -> byTopic.put(topic, each.configs())));
+      return byTopic;
+    }
+  }
 
   /** Some topics of the receiving cluster. */
   record Topics(NameSample names) implements MirrorAnswer {}

@@ -71,6 +71,10 @@ public sealed interface MirrorQuery<A extends Answer> extends NodeQuery<A>, Node
     }
   }
 
+  /** Reads the settings of the selected topics, in either cluster. */
+  record ReadConfigs(ClusterLogin cluster, MirrorSelection selection, int timeoutMillis)
+      implements MirrorQuery<MirrorAnswer.Configs>, ReadOnly<MirrorAnswer.Configs> {}
+
   /** Finds what follows the mirror's stored positions. */
   record ReadBacklog(MirrorRoute route, Site site, int timeoutMillis)
       implements Decompressing<MirrorAnswer.Backlog> {

@@ -44,7 +44,7 @@ public record RetentionPolicy(long millis, long bytes, String cleanup) {
     return cleanup.contains("compact");
   }
 
-  private boolean deletes() {
+  public boolean deletes() {
     return cleanup.contains("delete");
   }
 

@@ -37,7 +37,7 @@ final class CheckpointPlace {
   }
 
   /** Returns the highest offset of the source with which a copy that was deleted can begin now. */
-  private static long firstOriginal(OffsetPair newest, Bounds here) {
+  static long firstOriginal(OffsetPair newest, Bounds here) {
     return newest.target() < here.end()
         ? newest.source() - (newest.target() - here.start())
         : newest.source() + 1;

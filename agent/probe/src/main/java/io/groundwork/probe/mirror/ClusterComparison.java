@@ -8,6 +8,7 @@ import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,10 @@ final class ClusterComparison {
       TopicRetention retention = Objects.requireNonNull(kept.get(topic.name()));
       compareSettings(topic, retention, copies.get(copy), keptHere.get(copy));
       compareMessages(topic, retention.isCompacted());
+      TopicRetention here = keptHere.get(copy);
+      if (retention.keepsEveryKey() && here != null && here.keepsEveryKey()) {
+        findDeletedKeys(topic);
+      }
     }
     selection.topics().literals().stream()
         .filter(name -> selection.hasTopic(name) && !topics.containsKey(name))
@@ -143,6 +148,27 @@ final class ClusterComparison {
     if (lost > 0) {
       add(Flaw.MESSAGES_LOST, topic.name() + " (up to " + lost + ")");
     }
+  }
+
+  /**
+   * Compaction leaves the first offset alone, so a later one shows that the copy once deleted by
+   * age or size.
+   */
+  private void findDeletedKeys(TopicDescription topic) throws UnansweredException {
+    Map<TopicPartition, Bounds> deleted = new HashMap<>();
+    for (TopicPartition partition : ClusterClient.partitions(List.of(topic))) {
+      Bounds here = boundsHere(partition);
+      if (here.start() > 0 && bounds(partition).start() == 0 && !pairs(partition).all().isEmpty()) {
+        long kept = CheckpointPlace.firstOriginal(pairs(partition).last(), here);
+        deleted.put(partition, new Bounds(0, Math.min(kept, bounds(partition).end())));
+      }
+    }
+    source.read(
+        deleted,
+        message -> {
+          add(Flaw.COPY_DELETED, selection.prefix() + topic.name());
+          return false;
+        });
   }
 
   /** A topic that appeared after the install has no recorded id; its oldest known copy tells. */

@@ -11,15 +11,15 @@ import io.groundwork.probe.connect.ConnectReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /** How far a mirror has read its source. */
 final class MirrorProgress {
+  private static final int MOST_POSTDATED = 100;
+
   private final Map<TopicPartition, Long> copied = new HashMap<>();
 
   /** Adds the positions that the workers have stored. */
@@ -62,23 +62,21 @@ final class MirrorProgress {
     rest.replaceAll(
         (partition, all) ->
             new ClusterClient.Bounds(Math.max(all.start(), copied(partition) + 1), all.end()));
-    Set<String> topics = new HashSet<>();
-    List<Long> messages = new ArrayList<>();
+    Map<TopicPartition, Long> messages = new HashMap<>();
     List<Long> ages = new ArrayList<>(List.of(0L));
     source.read(
         rest,
-        first -> {
-          topics.add(first.topic());
-          messages.add(
-              Objects.requireNonNull(rest.get(new TopicPartition(first.topic(), first.partition())))
-                      .end()
-                  - first.offset());
-          ages.add(first.timestamp() < 0 ? 0L : now - first.timestamp());
-          return false;
+        next -> {
+          TopicPartition partition = new TopicPartition(next.topic(), next.partition());
+          long left = Objects.requireNonNull(rest.get(partition)).end() - next.offset();
+          long passed = messages.computeIfAbsent(partition, each -> left) - left;
+          ages.add(next.timestamp() < 0 ? 0L : now - next.timestamp());
+          // A message that is dated in the future would hide how long the others have waited.
+          return next.timestamp() > now && passed < MOST_POSTDATED;
         });
     return new MirrorAnswer.Backlog(
-        messages.stream().mapToLong(Long::longValue).sum(),
+        messages.values().stream().mapToLong(Long::longValue).sum(),
         Collections.max(ages),
-        NameSample.of(topics));
+        NameSample.of(messages.keySet().stream().map(TopicPartition::topic).toList()));
   }
 }

@@ -41,12 +41,11 @@ public record MirrorQueries(QueryDeadline deadline) {
   private static final int WORKER_MILLIS = 10_000;
 
   /** Works with one cluster. */
-  private interface Work<A> {
+  interface Work<A> {
     A in(ClusterClient cluster) throws UnansweredException, InterruptedException;
   }
 
-  private <A> A in(ClusterLogin login, Work<A> work)
-      throws UnansweredException, InterruptedException {
+  <A> A in(ClusterLogin login, Work<A> work) throws UnansweredException, InterruptedException {
     try (ClusterClient cluster = new ClusterClient(login, deadline)) {
       return work.in(cluster);
     } catch (KafkaException e) {

@@ -32,6 +32,10 @@ record TopicRetention(long millis, long bytes, boolean isCompacted) {
     return entry == null || entry.value() == null ? otherwise : entry.value().strip();
   }
 
+  boolean keepsEveryKey() {
+    return isCompacted && millis == Long.MAX_VALUE && bytes == Long.MAX_VALUE;
+  }
+
   /** Describes how it keeps less than the source; null if it does not. */
   @Nullable String shortfall(TopicRetention source) {
     if (millis < source.millis) {

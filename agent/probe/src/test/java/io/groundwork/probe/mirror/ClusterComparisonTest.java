@@ -63,6 +63,29 @@ class ClusterComparisonTest {
   }
 
   @Test
+  void aCompactedCopyIsCutShortIfItHasDeletedWhatTheSourceStillHas()
+      throws UnansweredException, InterruptedException {
+    source.compact("orders").expire("orders", 3);
+    target.compact("orders").expire("orders", 3);
+    assertThat(flaws()).isEmpty();
+
+    source.expire("orders", 0);
+    assertThat(flaws()).isEqualTo(only(Flaw.COPY_DELETED, "orders"));
+  }
+
+  @Test
+  void aMessageFromTheFutureDoesNotHideTheLag() throws UnansweredException, InterruptedException {
+    source.writeAt("orders", Long.MAX_VALUE).write("orders", 11, 13);
+    var backlog =
+        new ClusterComparison(
+                selection, Map.of(), new MirrorProgress(), source.client(), target.client())
+            .compare()
+            .backlog();
+    assertThat(backlog.messages()).isEqualTo(3);
+    assertThat(backlog.millis()).isPositive();
+  }
+
+  @Test
   void aCopyThatWasDeletedIsNamed() throws UnansweredException, InterruptedException {
     source.write("orders", 10, 12);
     target.pair("orders", 11, 0);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsResult;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,11 @@ final class FakeCluster {
     return this;
   }
 
+  FakeCluster writeAt(String topic, long millis) {
+    append(topic, millis, bytes(""), bytes(""));
+    return this;
+  }
+
   FakeCluster put(String topic, String key, String value) {
     append(topic, 0, bytes(key), bytes(value));
     return this;
@@ -75,6 +82,16 @@ final class FakeCluster {
 
   private static boolean isPolled(ConsumerRecord<byte[], byte[]> message) {
     return !new String(message.key(), StandardCharsets.UTF_8).equals(MARKER);
+  }
+
+  FakeCluster compact(String topic) {
+    topics.set(
+        ConfigResource.Type.TOPIC,
+        topic,
+        ConfigSource.DYNAMIC_TOPIC_CONFIG,
+        "cleanup.policy",
+        "compact");
+    return this;
   }
 
   /** Deletes the messages before an offset. */

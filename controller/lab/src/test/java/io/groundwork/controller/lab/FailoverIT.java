@@ -50,8 +50,7 @@ class FailoverIT {
   }
 
   private String standby(int exit, String... arguments) {
-    CommandOutput output = sites.runAsText(sites.standby, arguments).expectExit(exit);
-    return (output.out() + output.err()).replaceAll("\\s+", " ");
+    return sites.inStandby(exit, arguments);
   }
 
   private void set(String setting, String value) {

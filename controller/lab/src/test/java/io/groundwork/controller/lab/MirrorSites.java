@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +32,14 @@ final class MirrorSites {
     addWorker(standby);
   }
 
-  private static HostsYaml site(Lab lab, String cluster, String node) {
+  /** Takes two other clusters. */
+  MirrorSites(HostsYaml prod, HostsYaml standby, Path folder) {
+    this.folder = folder;
+    this.prod = prod;
+    this.standby = standby;
+  }
+
+  static HostsYaml site(Lab lab, String cluster, String node) {
     HostsYaml inventory = lab.kafka4Inventory();
     String address = inventory.get("/hosts/" + node + "/address");
     return inventory
@@ -72,7 +81,28 @@ final class MirrorSites {
     return output;
   }
 
-  private RunningCommand start(HostsYaml site, String output, List<String> arguments) {
+  /** Runs a command in the standby, requires an exit code, and returns its text on one line. */
+  String inStandby(int exit, String... arguments) {
+    CommandOutput output = runAsText(standby, arguments).expectExit(exit);
+    return (output.out() + output.err()).replaceAll("\\s+", " ");
+  }
+
+  /** Runs a command of version 1.2.0 in the standby. */
+  CommandOutput released(String command) {
+    save();
+    return ReleasedVersion.V1_2_0.run(command, "-i", file(standby).toString(), "--output", "json");
+  }
+
+  /** Repeats a look at the clusters until it succeeds. */
+  static void await(String what, Callable<Boolean> look) throws Exception {
+    Instant end = Instant.now().plus(Duration.ofMinutes(2));
+    while (!look.call()) {
+      assertThat(Instant.now()).as("the time to wait for " + what).isBefore(end);
+      Thread.sleep(1000);
+    }
+  }
+
+  private void save() {
     try {
       for (HostsYaml each : List.of(prod, standby)) {
         Path next = Files.copy(each.write(), folder.resolve("next"));
@@ -81,6 +111,10 @@ final class MirrorSites {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private RunningCommand start(HostsYaml site, String output, List<String> arguments) {
+    save();
     return Groundwork.start(
         Stream.concat(
                 arguments.stream(), Stream.of("-i", file(site).toString(), "--output", output))

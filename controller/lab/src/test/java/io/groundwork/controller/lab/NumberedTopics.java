@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -46,7 +47,8 @@ final class NumberedTopics {
     this.client = client;
   }
 
-  private Map<String, Object> with(Map<String, Object> more) {
+  /** Returns the settings of its clients, with some more. */
+  Map<String, Object> with(Map<String, Object> more) {
     Map<String, Object> settings = new HashMap<>(client);
     settings.put("enable.metrics.push", false);
     settings.putAll(more);
@@ -56,7 +58,11 @@ final class NumberedTopics {
   void create(String topic, Map<String, String> settings)
       throws ExecutionException, InterruptedException {
     try (Admin admin = Admin.create(client)) {
-      admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1).configs(settings))).all().get();
+      admin
+          .createTopics(
+              List.of(new NewTopic(topic, Optional.of(2), Optional.empty()).configs(settings)))
+          .all()
+          .get();
     }
     offsets.put(topic, new ArrayList<>());
   }
@@ -84,6 +90,15 @@ final class NumberedTopics {
     }
   }
 
+  /**
+   * Writes a message of 3 MB, which a topic's default limit accepts only because it is compressed.
+   */
+  void writeCompressed(String topic) throws ExecutionException, InterruptedException {
+    try (var producer = producer(Map.of("compression.type", "gzip", "max.request.size", 4 << 20))) {
+      producer.send(new ProducerRecord<>(topic, 0, "large", "0".repeat(3_000_000))).get();
+    }
+  }
+
   /** Writes the next messages in transactions. An aborted one follows each, also the last. */
   void writeInTransactions(String topic, int count)
       throws ExecutionException, InterruptedException {
@@ -100,7 +115,7 @@ final class NumberedTopics {
     }
   }
 
-  private KafkaProducer<String, String> producer(Map<String, Object> more) {
+  KafkaProducer<String, String> producer(Map<String, Object> more) {
     return new KafkaProducer<>(with(more), new StringSerializer(), new StringSerializer());
   }
 

@@ -50,6 +50,9 @@ public final class Suite {
   /** A standby cluster, and the fail-over to it. */
   static final String MIRROR = "mirror";
 
+  /** Standbys of several brokers, and sources of Kafka 2 and 3. */
+  static final String STANDBY = "standby";
+
   /** The page that shows the clusters, in a browser. */
   static final String CONSOLE = "console";
 

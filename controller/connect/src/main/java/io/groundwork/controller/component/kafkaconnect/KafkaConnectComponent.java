@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberComponent.Metrics;
 import io.groundwork.controller.component.MemberComponent.Panel;
@@ -17,6 +18,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.kafka.KafkaTransitions;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -32,6 +34,7 @@ import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValid
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
+import io.groundwork.controller.component.kafkaconnect.mirrors.CopyStages;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorAlerts;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorConnectors;
@@ -213,16 +216,20 @@ public final class KafkaConnectComponent
   }
 
   @Override
+  public LiveStages liveStages(RunControl run) {
+    return new CopyStages(run);
+  }
+
+  @Override
   public List<Phase> phases(PlanContext planContext) {
     return Workers.of(planContext).map(workers -> phases(planContext, workers)).orElse(List.of());
   }
 
   private static List<Phase> phases(PlanContext planContext, Workers workers) {
-    Connectors connectors =
-        new Connectors(planContext, workers, wanted(planContext.inventory(), workers));
+    List<WantedConnector> wanted = wanted(planContext.inventory(), workers);
+    Connectors connectors = new Connectors(planContext, workers, wanted);
     List<Phase> beforeRestarts = new ArrayList<>(List.of(plugins(planContext, workers).phase()));
-    ConnectorGuard guard =
-        new ConnectorGuard(planContext, workers, wanted(planContext.inventory(), workers));
+    ConnectorGuard guard = new ConnectorGuard(planContext, workers, wanted);
     guard.beforeStart().ifPresent(beforeRestarts::add);
     beforeRestarts.addAll(connectors.beforeRestarts());
     List<Mirror> mirrors = Mirror.all(planContext.inventory(), workers);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
@@ -66,6 +67,11 @@ public final class ConnectorHealth {
   }
 
   private static String restartAdvice(String name) {
+    if (MirrorSelection.ofConnector(name).isPresent()) {
+      return "If a copy has refused a message, run 'groundwork install'. Otherwise fix the cause, then run 'groundwork restart --connector "
+          + name
+          + "'.";
+    }
     String word = Format.shellWord(name);
     return word.equals(name)
         ? "Fix the cause, then run 'groundwork restart --connector " + name + "'."

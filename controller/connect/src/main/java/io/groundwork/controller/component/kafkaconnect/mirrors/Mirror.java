@@ -78,22 +78,28 @@ public final class Mirror {
     return ListedMirror.all(inventory).stream().map(listed -> new Mirror(listed, workers)).toList();
   }
 
-  /** Returns the phase that records the mirrors. It precedes their connectors. */
+  /**
+   * Returns the phase that records the mirrors and creates their copies. It precedes their
+   * connectors.
+   */
   public static List<Phase> recordPhase(List<Mirror> all) {
     return all.isEmpty()
         ? List.of()
         : List.of(
             new Phase(
-                Worker.NAME,
-                "Mirrors",
-                Map.of(
-                    all.get(0).host(),
-                    all.stream()
-                        .<Resource>map(
-                            each ->
-                                new KafkaMirror(
-                                    Worker.UNIT, each.workers.queried().endpoints(), each.route))
-                        .toList())));
+                    Worker.NAME,
+                    "Mirrors",
+                    Map.of(
+                        all.get(0).host(),
+                        all.stream()
+                            .<Resource>map(
+                                each ->
+                                    new KafkaMirror(
+                                        Worker.UNIT,
+                                        each.workers.queried().endpoints(),
+                                        each.route))
+                            .toList()))
+                .withSteps(all.stream().map(CopyStep::beforeConnectors).toList()));
   }
 
   /** Returns the phase that follows their connectors. */

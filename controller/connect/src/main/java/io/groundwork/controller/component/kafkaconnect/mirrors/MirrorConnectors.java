@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** The connectors of a mirror, with the settings that replace MirrorMaker's defaults. */
 public final class MirrorConnectors {
   private static final String PACKAGE = "org.apache.kafka.connect.mirror.";
+  private static final String TRANSFORMS = "org.apache.kafka.connect.transforms.";
   private static final String BYTES = "org.apache.kafka.connect.converters.ByteArrayConverter";
   private static final String TARGET = "target.cluster.";
 
@@ -45,7 +46,7 @@ public final class MirrorConnectors {
           connector(
               mirror,
               selection.messagesConnector(),
-              messages(common, workers),
+              messages(common, inventory, workers),
               messagesAccount(mirror)));
       if (hasGroups(selection)) {
         all.add(
@@ -112,7 +113,8 @@ public final class MirrorConnectors {
     return settings;
   }
 
-  private static Map<String, String> messages(Map<String, String> common, Workers workers) {
+  private static Map<String, String> messages(
+      Map<String, String> common, Inventory inventory, Workers workers) {
     Map<String, String> settings = new TreeMap<>(common);
     settings.put(ConnectorState.CLASS, PACKAGE + "MirrorSourceConnector");
     settings.put("tasks.max", Integer.toString(workers.all().size()));
@@ -130,7 +132,23 @@ public final class MirrorConnectors {
     // Connect's producer otherwise writes a batch twice when it repeats a request.
     settings.put("producer.override.enable.idempotence", "true");
     // The default would refuse messages that the topic accepts.
-    settings.put("producer.override.max.request.size", Integer.toString(32 << 20));
+    settings.put("producer.override.max.request.size", Integer.toString(CopyRules.LARGEST_MESSAGE));
+    settings.putAll(filters(inventory, workers));
+    return settings;
+  }
+
+  /** Returns the settings that keep from the standby what it would refuse. */
+  static Map<String, String> filters(Inventory inventory, Workers workers) {
+    Map<String, String> settings = new TreeMap<>(CopyRules.of(inventory).forMirrorMaker());
+    if (workers.all().stream().anyMatch(each -> !each.release().version().atLeast("4.0"))) {
+      // These read the source's heartbeats, whatever is selected.
+      settings.put("transforms", "drop");
+      settings.put("transforms.drop.type", TRANSFORMS + "Filter");
+      settings.put("transforms.drop.predicate", "heartbeats");
+      settings.put("predicates", "heartbeats");
+      settings.put("predicates.heartbeats.type", TRANSFORMS + "predicates.TopicNameMatches");
+      settings.put("predicates.heartbeats.pattern", ".*heartbeats");
+    }
     return settings;
   }
 

@@ -168,6 +168,9 @@ public final class MirrorReadiness {
       add(Level.PASS, describe(readiness), "", "");
     }
     new TreeMap<>(readiness.flaws()).forEach(this::describe);
+    CopyPlan copies = new CopyPlan(mirror, nodeQueries);
+    copies.compare(stored.topics()::matches, CopyPlan.Headroom.CHANGED);
+    found.addAll(copies.findings(ofLag));
     compareRights();
   }
 
@@ -191,7 +194,7 @@ public final class MirrorReadiness {
           warn(
               "topics that have not arrived: " + names,
               "the mirror looks for new ones every 10 s",
-              "If they stay missing, read the log of the workers.");
+              "If they stay missing, run 'groundwork install'.");
       case TOPIC_RECREATED ->
           add(
               Level.ERROR,

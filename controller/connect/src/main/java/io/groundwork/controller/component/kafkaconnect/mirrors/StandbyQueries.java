@@ -3,7 +3,9 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.TopicConfigs;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
@@ -18,6 +20,7 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.TarballService;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,6 +37,14 @@ record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
   /** Returns the record of a mirror; empty before its first install. */
   Optional<MirrorRecord> stored(String name) throws IOException {
     return Optional.ofNullable(target(MirrorSelection.named(name)).orThrow().mirrors().get(name));
+  }
+
+  /** Returns the settings of the copies, by their names here. */
+  Map<String, TopicConfigs> configs(MirrorSelection selection) throws IOException {
+    MirrorSelection copies = selection.withTopics(selection.copies(), NamePatterns.NONE);
+    return ask(new MirrorQuery.ReadConfigs(member(), copies, Mirror.QUERY_MILLIS))
+        .orThrow()
+        .byTopic();
   }
 
   MirrorAnswer.Connectors connectors(String name) throws IOException {

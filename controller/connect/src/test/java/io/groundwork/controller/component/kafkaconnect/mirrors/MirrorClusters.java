@@ -205,6 +205,8 @@ public final class MirrorClusters implements NodeQueries {
           read.source().servers(), new MirrorAnswer.Source("source-id", Map.of(), List.of()));
     } else if (query instanceof MirrorQuery.Compare) {
       return new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
+    } else if (query instanceof MirrorQuery.ReadConfigs) {
+      return new MirrorAnswer.Configs(List.of());
     } else if (query instanceof MirrorQuery.ReadBacklog) {
       return NOTHING;
     } else if (query instanceof MirrorQuery.WatchClients) {
