@@ -5,6 +5,7 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverPhases;
 import io.groundwork.controller.component.kafkaconnect.mirrors.FailoverReport;
@@ -29,7 +30,6 @@ import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -72,8 +72,7 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
     }
     if (!dryRun) {
       for (String text :
-          Objects.requireNonNull(context.runInputs().components().get(Broker.NAME))
-              .endpoints(run.hosts())) {
+          Brokers.of(run.hosts()).map(Brokers::describeEndpoints).orElse(List.of())) {
         context.report(new Event.Endpoint(Broker.NAME, text));
       }
       passwordPort(inventory)

@@ -295,6 +295,6 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
 
   @Override
   public List<String> endpoints(PlanContext planContext) {
-    return Brokers.of(planContext).map(Brokers::describeEndpoints).orElse(List.of());
+    return Brokers.afterInstall(planContext).map(Brokers::describeEndpoints).orElse(List.of());
   }
 }

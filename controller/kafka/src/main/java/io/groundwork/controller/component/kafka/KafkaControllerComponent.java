@@ -23,6 +23,7 @@ import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
@@ -275,6 +276,7 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return wanted(planContext)
+        .flatMap(all -> Controllers.of(planContext, KafkaListeners.of(planContext).afterInstall()))
         .map(
             controllers ->
                 List.of(

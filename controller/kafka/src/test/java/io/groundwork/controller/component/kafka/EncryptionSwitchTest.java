@@ -16,6 +16,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,23 @@ class EncryptionSwitchTest {
         .containsExactly("CERTIFICATE", "SCRAM");
     assertThat(listeners(cluster.phases(Kafka4Install.CONTROLLER), CONTROLLER))
         .containsExactly("CONTROLLER_TLS");
+  }
+
+  @Test
+  void theReportedEndpointsAreThoseThatStayOpen() {
+    PlanContextBuilder cluster = secure(Kafka4Install.complete(), "required");
+    assertThat(endpoints(cluster)).contains(" SSL://10.77.0.11:9095", " SSL://10.77.0.11:9096");
+
+    new Kafka4Install(cluster).complete("node1", "node2", "node3");
+    assertThat(steps(secure(cluster, "none"))).isNotEmpty();
+    assertThat(endpoints(cluster)).contains(" 10.77.0.11:9092", " 10.77.0.11:9093");
+  }
+
+  private static String endpoints(PlanContextBuilder cluster) {
+    return Stream.of(Kafka4Install.BROKER, Kafka4Install.CONTROLLER)
+        .map(name -> PlanContextBuilder.component(name).endpoints(cluster.planContext()))
+        .toList()
+        .toString();
   }
 
   @Test

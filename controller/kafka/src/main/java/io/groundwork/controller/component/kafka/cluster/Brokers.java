@@ -95,6 +95,11 @@ public record Brokers(
             TopicDefaults.of(hosts, planContext.facts())));
   }
 
+  /** Returns the cluster as it is reached once it has the inventory's encryption. */
+  public static Optional<Brokers> afterInstall(PlanContext planContext) {
+    return of(planContext, KafkaListeners.of(planContext).afterInstall());
+  }
+
   /** Returns the same brokers for a step of a migration. */
   public Brokers in(MetadataStage other, MetadataStore store) {
     return new Brokers(all, other, store, queryHost, unreachable, topics);

@@ -110,6 +110,11 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
     return EncryptionStage.steps(present, wanted, KafkaListeners::new);
   }
 
+  /** Returns the listeners once all members have reached the wanted stage. */
+  public KafkaListeners afterInstall() {
+    return new KafkaListeners(wanted, wanted);
+  }
+
   /** Describes the step for display. */
   public String describe() {
     return wanted.describeChangeFrom(present);
