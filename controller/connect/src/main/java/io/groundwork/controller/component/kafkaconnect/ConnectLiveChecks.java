@@ -16,11 +16,13 @@ import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
 import io.groundwork.controller.component.kafkaconnect.plugins.LoadedPlugins;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
+import io.groundwork.controller.component.kafkaconnect.worker.OmittedBrokers;
 import io.groundwork.controller.component.kafkaconnect.worker.UnlistedWorkers;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /** The checks that ask the workers. */
 record ConnectLiveChecks(
@@ -55,6 +57,15 @@ record ConnectLiveChecks(
     plugins.review(nodeQueries, findings);
     new ConnectorReview(new Connectors(planContext, workers, wanted), nodeQueries, findings)
         .checkChanges(drifted, plugins.changesClasses());
+  }
+
+  @Override
+  public void checkDependants(
+      Map<Resource, Drift> drifted,
+      BiPredicate<String, String> isInRun,
+      NodeQueries nodeQueries,
+      Findings findings) {
+    new OmittedBrokers(planContext, workers, isInRun).check(findings);
   }
 
   @Override

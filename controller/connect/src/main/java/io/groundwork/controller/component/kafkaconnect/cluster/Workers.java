@@ -4,12 +4,13 @@ import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.List;
@@ -80,14 +81,17 @@ public record Workers(
   /** Returns the addresses at which workers and connectors reach Kafka, separated by commas. */
   public String bootstrapServers() {
     return brokers.all().stream()
-        .map(
-            broker ->
-                IpAddresses.endpoint(
-                    broker.host().address(),
-                    login() == Worker.Login.SCRAM
-                        ? KafkaListeners.settings(broker.host()).scramPort()
-                        : broker.settings().port()))
+        .map(broker -> bootstrapServer(broker).toString())
         .collect(Collectors.joining(","));
+  }
+
+  /** Returns the address at which they reach one broker. */
+  public ServiceAddress bootstrapServer(Broker broker) {
+    return new ServiceAddress(
+        broker.host().address(),
+        login() == Worker.Login.SCRAM
+            ? KafkaListeners.settings(broker.host()).scramPort()
+            : broker.settings().port());
   }
 
   /** Returns the connectors as the first worker that answers knows them, or the last failure. */
