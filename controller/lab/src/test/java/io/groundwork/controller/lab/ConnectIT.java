@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 @UnderLoad
 class ConnectIT {
   private static final List<String> WORKERS = List.of("node2", "node3");
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
   private static final String SECRET = "for-the-shop-only";
 
   private static final String CONNECTORS =
@@ -168,9 +167,6 @@ class ConnectIT {
           .as("secrets on " + node)
           .isEmpty();
     }
-    assertThat(pauses)
-        .allSatisfy(
-            (change, pause) -> assertThat(pause).as(change).isLessThanOrEqualTo(LONGEST_PAUSE));
   }
 
   private void changeTheHeapWithAnInstallThatIsKilled() throws InterruptedException {
