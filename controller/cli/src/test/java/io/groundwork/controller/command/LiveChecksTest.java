@@ -138,4 +138,14 @@ class LiveChecksTest {
         .extracting(Finding::seen)
         .contains("vm.swappiness must be 1, but /etc/sysctl.conf sets 60");
   }
+
+  @Test
+  void anExpiredCertificateIsNotTakenForAnOverloadedService() {
+    assertThat(
+            LiveChecks.noAnswer(
+                    "a", "the values", "java.security.cert.CertificateExpiredException: NotAfter")
+                .toString())
+        .contains("docs/runbook-certificate.md")
+        .doesNotContain("overloaded");
+  }
 }

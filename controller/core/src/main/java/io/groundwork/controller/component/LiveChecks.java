@@ -122,7 +122,9 @@ public interface LiveChecks {
         Level.WARNING,
         what + " could not be read",
         why,
-        "Check whether the service is overloaded, then run 'groundwork verify'.",
+        why.contains("CertificateExpiredException")
+            ? "Renew the certificate: docs/runbook-certificate.md shows how."
+            : "Check whether the service is overloaded, then run 'groundwork verify'.",
         true);
   }
 }
