@@ -3,6 +3,7 @@ package io.groundwork.login;
 import java.security.Key;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
@@ -63,7 +64,8 @@ final class TokenRules {
   /**
    * Returns the token if it is valid.
    *
-   * @throws SaslAuthenticationException with the reason, which quotes nothing of the token
+   * @throws SaslAuthenticationException with the reason, which quotes only what the provider has
+   *     signed
    */
   OAuthBearerToken accept(String token) {
     try {
@@ -89,10 +91,10 @@ final class TokenRules {
       return "this broker has no keys of the provider";
     } else if (e.hasErrorCode(ErrorCodes.ISSUER_INVALID)
         || e.hasErrorCode(ErrorCodes.ISSUER_MISSING)) {
-      return "it is from another issuer";
+      return "it is from another issuer: " + signedClaim(e, "iss");
     } else if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID)
         || e.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)) {
-      return "it is for another audience";
+      return "it is for another audience: " + signedClaim(e, "aud");
     } else if (e.hasExpired()) {
       return EXPIRED;
     } else if (e.hasErrorCode(ErrorCodes.EXPIRATION_MISSING)) {
@@ -101,6 +103,12 @@ final class TokenRules {
       return "it is not valid yet";
     }
     return "it is not a JWT that the provider has signed";
+  }
+
+  /** Claims are checked after the signature. Kafka puts the text into JSON without escaping it. */
+  private static String signedClaim(InvalidJwtException e, String name) {
+    Object value = e.getJwtContext().getJwtClaims().getClaimValue(name);
+    return Objects.toString(value, "none").replaceAll("[^ -~]|[\"\\\\]", "?");
   }
 
   private static final class AcceptedToken implements OAuthBearerToken {

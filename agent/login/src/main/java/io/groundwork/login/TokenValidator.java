@@ -22,6 +22,9 @@ public final class TokenValidator implements AuthenticateCallbackHandler {
   static final String AUDIENCE = "groundwork.oauth.audience";
   static final String CLAIM = "groundwork.oauth.claim";
 
+  /** The claim iss, if it is not the provider's address; optional. */
+  static final String TOKEN_ISSUER = "groundwork.oauth.token.issuer";
+
   /** The path of the {@link StoredKeys}. */
   static final String KEYS = "groundwork.oauth.keys";
 
@@ -44,7 +47,9 @@ public final class TokenValidator implements AuthenticateCallbackHandler {
     Object authority = configs.get(AUTHORITY);
     KeyDownload download =
         new KeyDownload(issuer, authority == null ? null : Paths.get(authority.toString()));
-    rules = new TokenRules(acquire(required(configs, KEYS), download), issuer, audience, claim);
+    String tokenIssuer = Objects.toString(configs.get(TOKEN_ISSUER), issuer);
+    rules =
+        new TokenRules(acquire(required(configs, KEYS), download), tokenIssuer, audience, claim);
   }
 
   private static String required(Map<String, ?> configs, String name) {

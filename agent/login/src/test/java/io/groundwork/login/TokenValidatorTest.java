@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Key;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -78,9 +79,14 @@ class TokenValidatorTest {
   }
 
   private void startBroker() {
+    startBroker(Map.of());
+  }
+
+  private void startBroker(Map<String, String> further) {
     validator.close();
     validator = new TokenValidator();
-    validator.configure(
+    Map<String, String> properties = new HashMap<>(further);
+    properties.putAll(
         Map.of(
             TokenValidator.ISSUER,
             issuer,
@@ -89,9 +95,8 @@ class TokenValidatorTest {
             TokenValidator.CLAIM,
             "client_id",
             TokenValidator.KEYS,
-            folder.resolve("keys").toString()),
-        "OAUTHBEARER",
-        List.of());
+            folder.resolve("keys").toString()));
+    validator.configure(properties, "OAUTHBEARER", List.of());
   }
 
   private String token(String algorithm, Key signer, Consumer<JwtClaims> change)
@@ -141,9 +146,9 @@ class TokenValidatorTest {
     assertThat(logIn(claims -> claims.setExpirationTime(inSeconds(-99)))).endsWith("has expired");
     assertThat(logIn(claims -> claims.unsetClaim("exp"))).endsWith("never expires");
     assertThat(logIn(claims -> claims.setNotBefore(inSeconds(99)))).endsWith("not valid yet");
-    assertThat(logIn(claims -> claims.setAudience("shop"))).endsWith("another audience");
-    assertThat(logIn(claims -> claims.unsetClaim("aud"))).endsWith("another audience");
-    assertThat(logIn(claims -> claims.setIssuer(issuer + "x"))).endsWith("another issuer");
+    assertThat(logIn(claims -> claims.setAudience("shop"))).endsWith("another audience: shop");
+    assertThat(logIn(claims -> claims.unsetClaim("aud"))).endsWith("another audience: none");
+    assertThat(logIn(claims -> claims.setIssuer("a\"\n\\"))).endsWith("another issuer: a???");
     assertThat(logIn(claims -> claims.unsetClaim("client_id"))).endsWith("the claim client_id");
     assertThat(logIn(claims -> claims.setClaim("client_id", List.of("a")))).endsWith("not a text");
   }
@@ -155,6 +160,8 @@ class TokenValidatorTest {
     assertThat(logIn(token("none", null, claims -> {}))).isEqualTo(NOT_SIGNED);
     assertThat(logIn(token("HS256", publicAsSecret, claims -> {}))).isEqualTo(NOT_SIGNED);
     assertThat(logIn(token("ES256", newKey("").getPrivateKey(), c -> {}))).isEqualTo(NOT_SIGNED);
+    assertThat(logIn(token("ES256", newKey("").getPrivateKey(), c -> c.setIssuer("x"))))
+        .isEqualTo(NOT_SIGNED);
     assertThat(logIn("an-opaque-token")).isEqualTo(NOT_SIGNED);
   }
 
@@ -198,5 +205,12 @@ class TokenValidatorTest {
     }
     assertThat(new StoredKeys(file, "https://127.0.0.1:9443").keys()).startsWith("{\"keys\":[{");
     assertThat(new StoredKeys(file, "https://other.example.com").keys()).isNull();
+  }
+
+  @Test
+  void aTokenIssuerTakesThePlaceOfTheProvidersAddress() throws Exception {
+    startBroker(Map.of(TokenValidator.TOKEN_ISSUER, "urn:trust"));
+    assertThat(logIn(claims -> claims.setIssuer("urn:trust"))).isEqualTo("orders");
+    assertThat(logIn(claims -> {})).endsWith("another issuer: " + issuer);
   }
 }

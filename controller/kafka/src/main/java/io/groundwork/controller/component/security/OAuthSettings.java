@@ -8,10 +8,13 @@ import org.jspecify.annotations.Nullable;
 public record OAuthSettings(
     @Setting(
             doc =
-                "The provider's address, exactly as in the claim iss of its tokens. Brokers find"
-                    + " its keys there.",
+                "The provider's address, exactly as it announces it. Brokers find its keys there.",
             required = true)
         String issuer,
+    @Setting(
+            doc =
+                "The claim iss of its access tokens, if that differs, as with AD FS. Default: issuer.")
+        @Nullable String tokenIssuer,
     @Setting(doc = "What the claim aud of a token must contain.", required = true) String audience,
     @Setting(
             doc = "The claim that names the user. Never take one that users can edit.",
@@ -31,6 +34,11 @@ public record OAuthSettings(
         @Nullable String tokenEndpoint,
     @Setting(doc = "A client of the provider, with which verify logs in. It needs no ACLs.")
         @Nullable TestClient testClient) {
+
+  /** Returns the claim iss that brokers require. */
+  public String requiredIssuer() {
+    return tokenIssuer == null ? issuer : tokenIssuer;
+  }
 
   /** The credentials of a client at the provider. */
   public record TestClient(

@@ -99,6 +99,11 @@ final class OutsideClient {
     files.java("sasl.oauthbearer.jwt.validator.class", OAUTH + "ClientJwtValidator");
     files.java("sasl.oauthbearer.header.urlencode", "true");
     files.java("sasl.oauthbearer.sub.claim.name", provider.settings().nameClaim());
+    if (provider.omitsSubject()) {
+      // Only where it is needed: older versions refuse a file with this property.
+      files.librdkafka("sasl.oauthbearer.sub.claim.name", provider.settings().nameClaim());
+      files.note("use librdkafka 2.14.1 or later, because the tokens of AD FS have no claim sub");
+    }
     addEnvironment("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + endpoint, "");
   }
 

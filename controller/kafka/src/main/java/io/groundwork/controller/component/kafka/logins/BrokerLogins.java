@@ -99,6 +99,9 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
       lines.put(PREFIX + "oauth.audience", oauth.audience());
       lines.put(PREFIX + "oauth.claim", oauth.nameClaim());
       lines.put(KEYS, process.tmp() + KEYS_FILE);
+      if (!oauth.requiredIssuer().equals(oauth.issuer())) {
+        lines.put(PREFIX + "oauth.token.issuer", oauth.requiredIssuer());
+      }
       if (oauth.authority() != null) {
         lines.put(PREFIX + "oauth.authority", AUTHORITY);
       }

@@ -28,6 +28,14 @@ public final class CompanySubject {
     return parse(written).getName();
   }
 
+  /**
+   * Recognizes what OpenSSL prints without -nameopt RFC2253: spaces between the parts, after its
+   * label or with the widest part first.
+   */
+  static boolean looksReversed(String written) {
+    return written.strip().matches("(subject|C|ST|L|O|OU|DC) ?=.*[^\\\\], \\w+ ?=.*");
+  }
+
   /** Compares subjects as brokers do. */
   public static boolean isSame(String written, X500Principal other) {
     return parse(written)

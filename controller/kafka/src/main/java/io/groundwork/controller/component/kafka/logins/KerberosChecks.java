@@ -90,7 +90,9 @@ public record KerberosChecks(BrokerLogins logins) {
       check.warning(
           "the key of " + key.principal() + " could not be checked: " + verdict.why(),
           "the KDC lacks this principal, or knows it only as a service, as Active Directory may",
-          "Check that a client gets a ticket for it: kvno " + key.principal());
+          "Check that a client gets a ticket with AES for it: kvno "
+              + key.principal()
+              + "; klist -e");
     }
   }
 

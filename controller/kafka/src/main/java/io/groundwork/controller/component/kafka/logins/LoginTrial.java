@@ -71,7 +71,11 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
         nodeTrials.attempt(
             host(),
             new LoginQuery.ForgedTokens(
-                address(), oauth.issuer(), oauth.audience(), oauth.nameClaim(), LOGIN_MILLIS)),
+                address(),
+                oauth.requiredIssuer(),
+                oauth.audience(),
+                oauth.nameClaim(),
+                LOGIN_MILLIS)),
         refusal -> realToken(refusal, nodeTrials));
   }
 
@@ -84,6 +88,10 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
       return untried(refused + "no real one was tried: " + keys.why());
     } else if (refusal.text().contains(NO_KEYS)) {
       return new Verdict.NotYet("the host reaches the provider, but " + refusal.text());
+    }
+    Verdict issuer = provider.checkIssuer(nodeTrials);
+    if (!(issuer instanceof Verdict.Pass)) {
+      return untried(refused + "no real one was tried: " + issuer.why());
     }
     TestClient client = oauth.testClient();
     if (client == null) {

@@ -20,10 +20,6 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.tree.ProblemList;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.InvalidPathException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +27,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the logins of the company: that listeners, users and servers fit together. */
 public final class LoginValidation {
   private static final Pattern REALM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
   private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9]([\\w.-]*[A-Za-z0-9])?");
+
+  private static final String COPY_SUBJECT =
+      "copy it from: openssl x509 -noout -subject -nameopt RFC2253 -in FILE";
 
   /** The properties of a listener that decide who a client is. */
   private static final Pattern OURS =
@@ -170,64 +168,16 @@ public final class LoginValidation {
     if (oauth == null) {
       return null;
     }
-    String endpoint = oauth.tokenEndpoint();
-    OAuthSettings.TestClient client = oauth.testClient();
-    if (!isAddress(oauth.issuer()) || oauth.issuer().matches(".*(\\?|/\\.well-known/).*")) {
-      return new Violation(
-          "the issuer is not a valid address",
-          "write it as in the claim iss, such as https://login.example.com/realms/prod");
-    } else if (endpoint != null && !isAddress(endpoint)) {
-      return new Violation("token_endpoint is not a valid address", "begin it with https://");
-    } else if (!Stream.of(oauth.audience(), oauth.nameClaim()).allMatch(LoginValidation::isText)) {
-      return new Violation(
-          "audience or name_claim is empty, or has outer spaces", "write them as in the tokens");
-    } else if (client != null && !(isText(client.id()) && isText(client.secret().reveal()))) {
-      return new Violation(
-          "the id or the secret of test_client is empty, or has outer spaces", "correct it");
-    }
-    try {
-      String unused = OAuthProvider.of(inventory, host).readAuthority();
-    } catch (IOException | InvalidPathException e) {
-      return new Violation(
-          "oauth.authority cannot be used: " + e.getMessage(),
-          "name the file with the certificate of the provider's CA");
-    }
-    if (listeners(host, ClientLogin.OAUTH).isEmpty()) {
-      return unused(ClientLogin.OAUTH);
-    }
-    return oauth.issuer().startsWith("http://")
-        ? Violation.warning(
-            "the issuer does not use TLS: anyone who can change its answers can log in as any OAuth user",
-            "use https")
-        : null;
+    Violation found = OAuthValidation.check(inventory, host, oauth);
+    return found == null && listeners(host, ClientLogin.OAUTH).isEmpty()
+        ? unused(ClientLogin.OAUTH)
+        : found;
   }
 
   private static Violation unused(ClientLogin login) {
     return Violation.warning(
         "no listener has login: " + login.word() + ", so this has no effect",
         "add one to kafka.listeners");
-  }
-
-  private static boolean isAddress(String text) {
-    if (ProblemList.hasPlaceholder(text)) {
-      return true;
-    }
-    try {
-      URI address = new URI(text);
-      return text.matches("https?://.*")
-          && address.getHost() != null
-          && address.getPort() <= 0xffff
-          && address.getUserInfo() == null
-          && address.getFragment() == null;
-    } catch (URISyntaxException e) {
-      return false;
-    }
-  }
-
-  private static boolean isText(String text) {
-    return !text.isEmpty()
-        && text.equals(text.strip())
-        && text.chars().noneMatch(Character::isISOControl);
   }
 
   private static @Nullable Violation kerberos(Host host) {
@@ -255,6 +205,7 @@ public final class LoginValidation {
 
   private @Nullable Violation users(Host host) {
     Map<String, String> users = new HashMap<>();
+    Violation warning = null;
     for (Map.Entry<String, UserSettings> each :
         new TreeMap<>(KafkaListeners.settings(host).users()).entrySet()) {
       String name = each.getKey();
@@ -278,11 +229,11 @@ public final class LoginValidation {
       } catch (IllegalArgumentException e) {
         outside = "";
       }
-      if (!isText(outside)) {
+      if (!OAuthValidation.isText(outside)) {
         return new Violation(
             "the subject of " + name + " is missing or not valid",
             user.login() == UserSettings.Login.COMPANY_CERTIFICATE
-                ? "copy it from: openssl x509 -noout -subject -nameopt RFC2253 -in FILE"
+                ? COPY_SUBJECT
                 : "write the name that its tokens or tickets have");
       }
       String other = users.put(login + " " + outside, name);
@@ -290,7 +241,17 @@ public final class LoginValidation {
         return new Violation(
             other + " and " + name + " are both " + outside, "list each of them once");
       }
+      if (warning == null
+          && user.login() == UserSettings.Login.COMPANY_CERTIFICATE
+          && CompanySubject.looksReversed(user.outsideName(name))) {
+        warning =
+            Violation.warning(
+                "the subject of "
+                    + name
+                    + " looks like OpenSSL's default output, whose reversed order never matches",
+                COPY_SUBJECT);
+      }
     }
-    return null;
+    return warning;
   }
 }

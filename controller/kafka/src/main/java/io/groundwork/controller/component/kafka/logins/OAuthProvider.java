@@ -80,16 +80,35 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
     return address;
   }
 
+  /** Checks whether it is AD FS, whose tokens for applications have no claim sub by default. */
+  public boolean omitsSubject() {
+    return settings.issuer().endsWith("/adfs") && !settings.nameClaim().equals("sub");
+  }
+
   /** Returns the address at which clients get tokens. */
   public String tokenEndpoint(ProviderTrust trust, DocumentReader reader) throws IOException {
     String given = settings.tokenEndpoint();
     return given == null ? announced("token_endpoint", trust, reader) : given;
   }
 
+  /**
+   * Returns the claim iss of access tokens: the inventory's, or else the one that AD FS announces.
+   */
+  String tokenIssuer(ProviderTrust trust, DocumentReader reader) throws IOException {
+    String given = settings.tokenIssuer();
+    return given == null
+        ? members(discovery(), trust, reader).getOrDefault("access_token_issuer", settings.issuer())
+        : given;
+  }
+
+  private String discovery() {
+    return settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration";
+  }
+
   private String announced(String name, ProviderTrust trust, DocumentReader reader)
       throws IOException {
     String issuer = settings.issuer();
-    String discovery = issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration";
+    String discovery = discovery();
     Map<String, String> members = members(discovery, trust, reader);
     if (!issuer.equals(members.get("issuer"))) {
       throw new IOException(

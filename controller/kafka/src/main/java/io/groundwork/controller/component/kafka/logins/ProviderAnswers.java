@@ -70,6 +70,12 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
                 .anyMatch(other -> StartedLogins.of(planContext, other).hasOAuth());
     if (verdict instanceof Verdict.Pass pass) {
       check.pass(pass.proof());
+      if (new ProviderAnswers(logins).checkIssuer(nodeQueries) instanceof Verdict.Never other) {
+        check.error(
+            other.why(),
+            "brokers would refuse every token",
+            "Set components.security.oauth.token_issuer to that issuer.");
+      }
     } else if (joins) {
       check.warning(
           verdict.why(), "this broker refuses tokens until it gets them", "Check the provider.");
@@ -116,6 +122,22 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
       return new Verdict.Pass("keys at " + keys);
     } catch (IOException e) {
       return new Verdict.NotYet("no keys from the OAuth provider: " + e.getMessage());
+    }
+  }
+
+  /** Passes unless the provider announces access tokens whose issuer the brokers refuse. */
+  Verdict checkIssuer(NodeQueries nodeQueries) {
+    try {
+      String issuer =
+          logins.provider().tokenIssuer(trust(), page -> nodeQueries.send(host(), page));
+      return issuer.equals(logins.provider().settings().requiredIssuer())
+          ? new Verdict.Pass(issuer)
+          : new Verdict.Never(
+              "the provider's access tokens have the issuer "
+                  + issuer
+                  + ", but token_issuer is not set");
+    } catch (IOException e) {
+      return new Verdict.NotYet(String.valueOf(e.getMessage()));
     }
   }
 

@@ -69,4 +69,21 @@ class CompanyClientsTest {
     return new ClientCredentials(
         null, null, null, company.file(name + ".crt"), company.file(key + ".key"));
   }
+
+  @Test
+  void librdkafkaGetsTheNameClaimOnlyForAdFs() throws IOException {
+    PlanContextBuilder cluster =
+        company
+            .withLogins()
+            .set(SECURITY + "/oauth/token_endpoint", "https://login/token")
+            .set(SECURITY + "/oauth/name_claim", "appid");
+    assertThat(
+            files(cluster, "orders", ClientCredentials.NONE).files().get("librdkafka.properties"))
+        .doesNotContain("sub.claim.name");
+
+    cluster.set(SECURITY + "/oauth/issuer", "https://login/adfs");
+    assertThat(
+            files(cluster, "orders", ClientCredentials.NONE).files().get("librdkafka.properties"))
+        .contains("sasl.oauthbearer.sub.claim.name=appid\n");
+  }
 }

@@ -262,4 +262,19 @@ class LoginChecksTest {
     cluster.set("/hosts/node1/accept", "[oauth-provider, kerberos]");
     assertThat(trial(cluster, login).inVerify().attempt(servers)).isInstanceOf(Verdict.Pass.class);
   }
+
+  @Test
+  void anIssuerThatAdFsAnnouncesForAccessTokensMustBeInTheInventory() throws IOException {
+    servers.issuer = ISSUER + "\", \"access_token_issuer\": \"urn:trust";
+    PlanContextBuilder cluster = company.withLogins();
+    String why =
+        "the provider's access tokens have the issuer urn:trust, but token_issuer is not set";
+    assertThat(preflight(cluster)).containsExactly("E node1 oauth-provider: " + why);
+    assertThat(trial(cluster, "oauth").inVerify().attempt(servers).why()).contains(why);
+
+    cluster.set(SECURITY + "/oauth/token_issuer", "urn:trust");
+    assertThat(preflight(cluster)).isEmpty();
+    assertThat(trial(cluster, "oauth").inVerify().attempt(servers))
+        .isInstanceOf(Verdict.Pass.class);
+  }
 }

@@ -37,6 +37,10 @@ class LoginValidationTest {
           security/oauth/issuer | https://a.example.com/.well-known/openid-configuration | the issuer is not a valid address
           security/oauth/issuer | https://me:word@a.example.com | the issuer is not a valid address
           security/oauth/issuer | http://login.example.com | warning: the issuer does not use TLS
+          security/oauth/issuer | https://login.microsoftonline.com/3f2a/v2.0 | warning: Entra ID's tokens have another issuer
+          security/oauth/token_issuer | 'urn:trust ' | token_issuer is empty, or has outer spaces
+          security/users/billing/subject | 'subject=CN = billing, O = Example' | warning: the subject of billing looks like OpenSSL's default
+          security/users/billing/subject | 'C=DE, O=Example, CN=billing' | warning: the subject of billing looks like OpenSSL's default
           security/oauth/token_endpoint | /token | token_endpoint is not a valid address
           security/oauth/audience | ' kafka' | audience or name_claim is empty
           security/oauth/authority | /nowhere.crt | oauth.authority cannot be used
@@ -98,5 +102,17 @@ class LoginValidationTest {
     PlanContextBuilder cluster = company.withLogins().set(path, "LDAP");
     assertThatThrownBy(cluster::inventory)
         .hasMessageContaining("Apache Kafka has no login with LDAP; use oauth");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "subject=CN=a,O=Example\\, Inc.",
+        "O=Example,CN=a",
+        "CN=a, O=Example",
+        "subject=CN = a"
+      })
+  void aSubjectInTheOrderOfRfc2253GetsNoWarning(String subject) {
+    assertThat(CompanySubject.looksReversed(subject)).isFalse();
   }
 }
