@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the lines of status that follow from a member or a machine that is away. */
+/**
+ * Finds the lines of status that follow from a member or a machine that is away, or from a failed
+ * disk.
+ */
 public final class Consequences {
   /** Any other line, such as a failed connector, may outlast the member's return. */
   private static final Set<String> SUBJECTS =
@@ -25,8 +28,8 @@ public final class Consequences {
   private Consequences() {}
 
   /**
-   * Returns the last line that reports a member of this line's cluster as away; null if none
-   * explains it.
+   * Returns the last absence, or else an offline directory, that explains a line; null if there is
+   * none.
    */
   static @Nullable StatusLine cause(StatusLine line, ClusterPicture picture) {
     if (line.host() != null || !SUBJECTS.contains(line.subject())) {
@@ -45,6 +48,12 @@ public final class Consequences {
             other ->
                 ProblemRow.isAbsence(other, line.component()) && members.contains(other.host()))
         .reduce((first, last) -> last)
+        .or(
+            () ->
+                picture.lines().stream()
+                    .filter(other -> other.component().equals(line.component()))
+                    .filter(other -> other.subject().equals("log-dir-offline"))
+                    .findFirst())
         .orElse(null);
   }
 
@@ -54,6 +63,7 @@ public final class Consequences {
    */
   public static String summary(StatusLine line) {
     Matcher offline = OFFLINE.matcher(line.text());
-    return line.text().split(": ", 2)[0] + (offline.find() ? offline.group() : "");
+    String withoutCause = line.text().replaceFirst("^\\S+: \\S+ is offline; ", "");
+    return withoutCause.split(": ", 2)[0] + (offline.find() ? offline.group() : "");
   }
 }

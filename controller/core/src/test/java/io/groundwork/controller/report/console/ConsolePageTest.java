@@ -252,4 +252,18 @@ class ConsolePageTest {
 
     assertThat(cluster.page().runbooks()).containsExactly(Runbook.DISK);
   }
+
+  @Test
+  void anOfflineDirectoryIsOneProblem() {
+    line("kafka", "node2", "log-dir-offline", Level.ERROR, "node2: /data/2 is offline");
+    line(
+        "kafka",
+        null,
+        "partitions in sync",
+        Level.ERROR,
+        "node2: /data/2 is offline; 1 of 3 partitions not in full ISR: orders-0");
+
+    assertThat(cluster.page().verdict()).isEqualTo("Needs attention: 1 problem");
+    assertThat(cluster.page().file()).contains("in sync · 1 of 3 partitions not in full ISR</li>");
+  }
 }
