@@ -19,11 +19,21 @@ final class WorkerMetrics {
               "sum by (connector) (rate(kafka_connect_records_total{$c}[5m]))",
               "{{connector}}"));
 
+  /**
+   * A worker does not count a task as failed if it could not create it, as with an invalid login.
+   * Such a task leaves its metrics of errors behind, and has none of records on any worker.
+   */
+  private static final String TASKS_NOT_CREATED =
+      "count by (cluster, connector) (kafka_connect_skipped_records_total{$c}"
+          + " unless on (connector, task) kafka_connect_records_total{$c}"
+          + " and on (connector) kafka_connect_connector{$c,state=\"running\"})";
+
   static final List<Alert> ALERTS =
       List.of(
           new Alert(
               "ConnectTaskFailed",
-              "sum by (cluster, connector) ({__name__=~\"kafka_connect_(tasks|connector)\",$c,state=\"failed\"}) > 0",
+              "sum by (cluster, connector) ({__name__=~\"kafka_connect_(tasks|connector)\",$c,state=\"failed\"}) > 0 or "
+                  + TASKS_NOT_CREATED,
               "connector {{ $labels.connector }} or a task of it has failed, and does not restart by itself",
               "Run 'groundwork status' for the cause",
               "docs/connectors.md#what-if-a-task-has-failed"),
