@@ -160,8 +160,8 @@ class MirrorIT {
 
     assertThat(failover.out()).contains("the last copied message is from");
     assertThat(target.repeats("audit-far", "law.audit-eu", 7777, 20_000))
-        .as("under load, MirrorMaker leaves out some pairs")
-        .isLessThanOrEqualTo(Math.min(7000, MirrorSites.announced(failover, "audit-far")));
+        .isEqualTo(new SiteContents(target).sinceLastPair("law", "audit-eu", 7777))
+        .isLessThanOrEqualTo(MirrorSites.announced(failover, "audit-far"));
 
     assertThat(failover.out()).contains("group audit-old repeats at most");
     assertThat(target.repeats("audit-old", "law.audit-eu", 50, 20_000)).isZero();
