@@ -23,7 +23,7 @@
       <artifactId>kafka_${scala.binary}</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- The command line tools; Kafka Connect, which they bring, is left to the profile connect. -->
+    <!-- The command line tools; Kafka Connect, which they bring, is left to the profile worker. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
@@ -140,11 +140,11 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- With Kafka Connect, as in Apache's tarball. Only the tests of Connect pay for these jars. -->
+    <!-- With the worker of Kafka Connect. Only the tests of Connect pay for these jars. -->
     <profile>
-      <id>connect</id>
+      <id>worker</id>
       <properties>
-        <tree>${project.build.directory}/connect/kafka_${scala.binary}-${kafka.version}</tree>
+        <tree>${project.build.directory}/worker/kafka_${scala.binary}-${kafka.version}</tree>
       </properties>
       <dependencies>
         <dependency>
@@ -162,6 +162,15 @@
           <artifactId>connect-transforms</artifactId>
           <version>${kafka.version}</version>
         </dependency>
+      </dependencies>
+    </profile>
+    <!-- Adds the rest of Connect to the profile worker, as in Apache's tarball. Maven Central lacks these jars for some releases. -->
+    <profile>
+      <id>connect</id>
+      <properties>
+        <tree>${project.build.directory}/connect/kafka_${scala.binary}-${kafka.version}</tree>
+      </properties>
+      <dependencies>
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>connect-file</artifactId>
