@@ -148,14 +148,15 @@ public final class KafkaClientProperties {
   }
 
   /**
-   * Returns the first directory with a certificate, preferring one that has not expired. A broker's
-   * is renewed only after the gates of the controllers have passed.
+   * Returns the first directory with a certificate, preferring one in which neither it nor its CA
+   * has expired. A broker's is renewed only after the gates of the controllers have passed.
    */
   static String certificateDirectory(List<String> directories) {
     List<String> present =
         directories.stream().filter(each -> Files.exists(Path.of(each, "host.pem"))).toList();
     return present.stream()
         .filter(each -> !hasExpired(Path.of(each, "host.pem")))
+        .filter(each -> !hasExpired(Path.of(each, "authority.pem")))
         .findFirst()
         .orElse((present.isEmpty() ? directories : present).get(0));
   }

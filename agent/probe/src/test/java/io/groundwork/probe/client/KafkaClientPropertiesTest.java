@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,14 @@ class KafkaClientPropertiesTest {
     List<String> both = List.of(directory("broker", broker), directory("controller", controller));
 
     assertThat(KafkaClientProperties.certificateDirectory(both)).endsWith(used);
+  }
+
+  @Test
+  void aCertificateWhoseAuthorityHasExpiredIsPassedOver() throws IOException {
+    List<String> both = List.of(directory("broker", "2999"), directory("controller", "2999"));
+    Files.writeString(etc.resolve("broker/authority.pem"), "Valid until 2001-12-16T00:00:00Z\n");
+
+    assertThat(KafkaClientProperties.certificateDirectory(both)).endsWith("controller");
   }
 
   private String directory(String name, String lastYear) throws IOException {

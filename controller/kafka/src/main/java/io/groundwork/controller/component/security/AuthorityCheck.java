@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -89,6 +90,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
    * Kafka reads the one that it shows to controllers only at its start.
    */
   void checkRunning(Host host, HostIdentity identity) {
+    requireStopAfterExpiry(host, identity);
     FileFact started = planContext.facts(host).files().get(identity.startedWith());
     if (started == null || started.content().isEmpty()) {
       return;
@@ -112,6 +114,21 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
       }
     } catch (IOException e) {
       throw new IllegalStateException("the copy at " + host.name() + " is damaged", e);
+    }
+  }
+
+  /** Running members accept a new authority only because the former one certifies it. */
+  private void requireStopAfterExpiry(Host host, HostIdentity identity) {
+    Facts facts = planContext.facts(host);
+    String unit = identity.service() + ".service";
+    if (folder.hasFormer()
+        && CertificateExpiry.authorityHasExpired(facts, identity)
+        && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit))) {
+      on(host)
+          .error(
+              identity.service() + " runs with a CA that has expired",
+              "it would refuse the certificates of the new CA",
+              "Run 'groundwork stop', then install: docs/runbook-certificate.md shows how.");
     }
   }
 }

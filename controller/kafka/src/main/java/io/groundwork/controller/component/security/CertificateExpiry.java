@@ -70,8 +70,16 @@ final class CertificateExpiry {
           .warning(
               "the cluster's CA " + expiry(authority, now),
               WHY,
-              "Replace it: docs/security.md shows how.");
+              authority.isBefore(now)
+                  ? "Replace it: docs/runbook-certificate.md shows how."
+                  : "Replace it: docs/security.md shows how.");
     }
+  }
+
+  /** Checks whether the newest authority that a service has got has expired. */
+  static boolean authorityHasExpired(Facts facts, HostIdentity identity) {
+    Instant end = writtenEnd(facts, identity.authorityPath());
+    return end != null && end.toEpochMilli() < facts.clockMillis();
   }
 
   private static String expiry(Instant end, Instant now) {

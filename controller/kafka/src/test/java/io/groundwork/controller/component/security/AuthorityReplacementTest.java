@@ -141,4 +141,38 @@ class AuthorityReplacementTest {
                 "its certificate expired at " + past,
                 "Renew it: docs/runbook-certificate.md shows how."));
   }
+
+  @Test
+  void anExpiredAuthorityCannotIntroduceItsSuccessor() throws IOException {
+    CertificateAuthority expired =
+        CertificateAuthority.create("a", Instant.now().minus(Duration.ofDays(3655)));
+    TlsParty running = member(new Authorities(expired, null));
+    TlsParty renewed =
+        member(new Authorities(CertificateAuthority.create("a", Instant.now()), expired));
+    assertThat(running.reaches(running)).isTrue();
+    assertThat(renewed.reaches(renewed)).isTrue();
+    assertThat(renewed.reaches(running)).isFalse();
+  }
+
+  private TlsParty member(Authorities authorities) throws IOException {
+    HostCertificate own =
+        authorities.issue(HostIdentity.subject(cluster.host(NODE), List.of()), Instant.now());
+    return new TlsParty(own.key() + own.certificate(), authorities.trusted());
+  }
+
+  @Test
+  void anExpiredAuthorityIsReplacedOnlyWhileItsMembersAreStopped() throws IOException {
+    cluster
+        .facts(NODE)
+        .clock("2040-01-02T00:00:00Z")
+        .file("/etc/kafka/authority.pem#Valid until ", "Valid until 2040-01-01T00:00:00Z");
+    assertThat(errors()).isEmpty();
+    rename("authority", "former");
+    cluster.preflight(SECURITY);
+    assertThat(errors())
+        .extracting(Finding::seen)
+        .containsExactly("kafka runs with a CA that has expired");
+    cluster.facts(NODE).withoutListeners();
+    assertThat(errors()).isEmpty();
+  }
 }
