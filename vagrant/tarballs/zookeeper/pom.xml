@@ -128,6 +128,13 @@
           <classifier>jdk8</classifier>
           <scope>runtime</scope>
         </dependency>
+        <!-- Apache's tarball has this provider from 3.6 on. -->
+        <dependency>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>zookeeper-prometheus-metrics</artifactId>
+          <version>3.9.4</version>
+          <scope>runtime</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

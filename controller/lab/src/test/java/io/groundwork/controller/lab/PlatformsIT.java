@@ -72,7 +72,7 @@ class PlatformsIT {
 
   @Test
   void theReleaseInstallsFromAHostWithTheLibraryOfCentOs7() throws IOException {
-    Path release = release();
+    Path release = PackedRelease.in(home);
     assertThat(run("rpm", "-qp", "--requires", file(release, ".rpm")).out())
         .containsPattern("glibc >= 2\\.1[0-7]\n")
         .doesNotContain("libstdc++");
@@ -87,22 +87,6 @@ class PlatformsIT {
         mainJob(this::onNode1, Path.of("/root/hosts.yaml"), Path.of("/root/archives"));
 
     assertThat(first.err()).isEmpty();
-  }
-
-  /** Packs a release, unless GROUNDWORK_RELEASE names the folder of one that is to be tested. */
-  private Path release() {
-    String given = System.getenv("GROUNDWORK_RELEASE");
-    if (given != null) {
-      return Path.of(given);
-    }
-    Path packed = home.resolve("release");
-    run(
-        Lab.sources().resolve("controller/src/release/pack").toString(),
-        System.getProperty("java.home"),
-        Lab.sources().resolve("controller/target/dist").toString(),
-        "1.0",
-        packed.toString());
-    return packed;
   }
 
   private static String file(Path folder, String ending) throws IOException {

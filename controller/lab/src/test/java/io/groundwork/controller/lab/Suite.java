@@ -56,6 +56,9 @@ public final class Suite {
   /** The page that shows the clusters, in a browser. */
   static final String CONSOLE = "console";
 
+  /** Alerts in Prometheus, the console in Firefox, and disks that die. */
+  static final String MONITORING = "monitoring";
+
   /** What is particular to ZooKeeper, and to Kafka 3 with it. */
   static final String ZOOKEEPER = "zookeeper";
 

@@ -3,7 +3,6 @@ package io.groundwork.controller.report.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,19 +10,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** A tab of Chromium that stays open, driven by the DevTools protocol over a pipe. */
-public final class BrowserTab implements AutoCloseable {
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration LOADING = Duration.ofMinutes(2);
-  private static final int POLL_MILLIS = 100;
+public final class BrowserTab extends OpenPage implements AutoCloseable {
 
   /** Chromium reads commands from descriptor 3, and answers on 4. */
   private static final String PIPES = "exec \"$@\" 3<&0 4>&1 </dev/null >&2";
@@ -62,7 +56,7 @@ public final class BrowserTab implements AutoCloseable {
         Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
   }
 
-  /** Returns the value of an expression as text. */
+  @Override
   public String evaluate(String script) {
     JsonNode answer = send("Runtime.evaluate", Map.of("expression", script));
     if (answer.has("exceptionDetails")) {
@@ -71,46 +65,12 @@ public final class BrowserTab implements AutoCloseable {
     return answer.path("result").path("value").asText();
   }
 
-  /** Returns the visible text of the first element that matches; empty if there is none. */
-  public String text(String selector) {
-    return evaluate(textOf(selector));
+  @Override
+  void pressTab() {
+    press("Tab", 9, "");
   }
 
-  /** Waits until that text contains all of these. */
-  public void awaitText(Duration limit, String selector, String... parts)
-      throws InterruptedException {
-    await(textOf(selector), text -> List.of(parts).stream().allMatch(text::contains), limit);
-  }
-
-  private static String textOf(String selector) {
-    return "(e => e?.checkVisibility() ? e.innerText.replace(/\\s+/g, ' ') : '')"
-        + "(document.querySelector(%s))".formatted(JSON.valueToTree(selector).toString());
-  }
-
-  private void await(String script, Predicate<String> isWanted, Duration limit)
-      throws InterruptedException {
-    long end = System.nanoTime() + limit.toNanos();
-    for (String seen = evaluate(script); !isWanted.test(seen); seen = evaluate(script)) {
-      if (System.nanoTime() - end > 0) {
-        throw new AssertionError(
-            "after %d s, %s is: %s\n%s".formatted(limit.toSeconds(), script, seen, text("body")));
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
-  }
-
-  /** Presses Tab until an element with this text or id has the focus. */
-  public void tabTo(String text) {
-    for (int i = 0; i < 100; i++) {
-      press("Tab", 9, "");
-      if (evaluate("document.activeElement.textContent").equals(text)
-          || evaluate("document.activeElement.id").equals(text)) {
-        return;
-      }
-    }
-    throw new AssertionError("the keyboard does not reach " + text);
-  }
-
+  @Override
   public void pressEnter() {
     press("Enter", 13, "\r");
   }
