@@ -2,7 +2,7 @@
 # A cluster with TLS that Groundwork installs. The workers run from the broker's tarball, one of them on its host.
 # shellcheck disable=SC2034,SC2154
 
-steps=(hosts install renewal login unencrypted)
+steps=(hosts install renewal login unencrypted upgrade)
 workers=(node1 node2)
 
 inventory() {
@@ -59,4 +59,11 @@ step_unencrypted() {
   want encryption=none
   groundwork install --yes
   workers_answer "$version"
+}
+
+step_upgrade() {
+  want version=4.4.0 archive="$("$vagrant/tarballs/older" worker 4.4.0)"
+  groundwork install --yes
+  workers_answer 4.4.0
+  groundwork plan
 }
