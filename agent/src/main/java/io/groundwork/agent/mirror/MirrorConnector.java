@@ -36,7 +36,8 @@ public record MirrorConnector(
    * Checks whether a connector of version 1.2.0 may do without a setting that came later. While its
    * mirror works, that is worth no restart.
    */
-  public static boolean mayLack(String name, ConnectorState present, String setting) {
+  public static boolean toleratesMissingSetting(
+      String name, ConnectorState present, String setting) {
     return MirrorSelection.ofConnector(name).isPresent()
         && !present.hasFailure()
         && !present.settings().containsKey(CONFIG_FILTER)

@@ -69,9 +69,9 @@ public sealed interface MirrorAnswer extends Answer {
       implements MirrorAnswer {}
 
   /** The settings of topics. Most have the same, so that grouping them keeps the answer short. */
-  record Configs(List<Alike> all) implements MirrorAnswer {
+  record Configs(List<TopicGroup> all) implements MirrorAnswer {
     /** Topics with equal settings. */
-    public record Alike(TopicConfigs configs, List<String> topics) {}
+    public record TopicGroup(TopicConfigs configs, List<String> topics) {}
 
     public Map<String, TopicConfigs> byTopic() {
       Map<String, TopicConfigs> byTopic = new TreeMap<>();

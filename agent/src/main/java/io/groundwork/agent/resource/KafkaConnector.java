@@ -93,7 +93,7 @@ public record KafkaConnector(
       drift.add(new Difference(STATE, present.connector().state().word(), state.state().word()));
     }
     TreeSet<String> keys = new TreeSet<>(settings.keySet());
-    keys.removeIf(key -> MirrorConnector.mayLack(name, present, key));
+    keys.removeIf(key -> MirrorConnector.toleratesMissingSetting(name, present, key));
     keys.addAll(present.settings().keySet());
     for (String key : keys) {
       String seen = present.settings().get(key);

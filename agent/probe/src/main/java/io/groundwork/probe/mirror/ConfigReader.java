@@ -22,7 +22,7 @@ public final class ConfigReader {
 
   public static MirrorAnswer.Configs read(MirrorQuery.ReadConfigs query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    Map<TopicConfigs, List<String>> alike = new HashMap<>();
+    Map<TopicConfigs, List<String>> topicsByConfigs = new HashMap<>();
     return new MirrorQueries(deadline)
         .in(
             query.cluster(),
@@ -32,14 +32,16 @@ public final class ConfigReader {
                   .topicSettings(
                       topics.keySet(),
                       (name, settings) ->
-                          alike
+                          topicsByConfigs
                               .computeIfAbsent(
                                   reduce(Objects.requireNonNull(topics.get(name)), settings),
                                   each -> new ArrayList<>())
                               .add(name));
               return new MirrorAnswer.Configs(
-                  alike.entrySet().stream()
-                      .map(each -> new MirrorAnswer.Configs.Alike(each.getKey(), each.getValue()))
+                  topicsByConfigs.entrySet().stream()
+                      .map(
+                          each ->
+                              new MirrorAnswer.Configs.TopicGroup(each.getKey(), each.getValue()))
                       .toList());
             });
   }

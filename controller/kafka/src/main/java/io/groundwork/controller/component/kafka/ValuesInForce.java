@@ -14,8 +14,8 @@ import io.groundwork.controller.component.kafka.PropertyOverrides.OverridingValu
 import io.groundwork.controller.component.kafka.broker.BrokerService;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;

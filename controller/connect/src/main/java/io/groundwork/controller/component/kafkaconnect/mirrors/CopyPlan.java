@@ -102,14 +102,14 @@ final class CopyPlan {
 
   private void compareCopy(String name, TopicConfigs source, TopicConfigs copy, Headroom headroom)
       throws IOException {
-    Map<String, String> settings = rules.lacking(name, source, copy);
+    Map<String, String> settings = rules.missingSettings(name, source, copy);
     var policy = new TopicReader.PolicyChange(copy.policy(), copy.with(settings).policy());
     if (settings.containsKey(TopicState.CLEANUP)
         && !ClusterTopics.reader(mirror.workers().brokers(), nodeQueries)
             .deletions(Map.of(name, policy))
             .isEmpty()) {
       settings.remove(TopicState.CLEANUP);
-      settings.putAll(rules.holding(name, source, copy));
+      settings.putAll(rules.unlimitedRetention(name, source, copy));
       otherCleanups.add(name + " (" + cleanup(copy) + " instead of " + cleanup(source) + ")");
       cleanupLines.add(name + ": {cleanup: " + cleanup(source) + "}");
     }

@@ -120,7 +120,7 @@ record CopyRules(KafkaSettings standby) {
    * Returns the values that an existing copy lacks. Only another cleanup among them can delete
    * messages.
    */
-  Map<String, String> lacking(String name, TopicConfigs source, TopicConfigs copy) {
+  Map<String, String> missingSettings(String name, TopicConfigs source, TopicConfigs copy) {
     Map<String, String> settings = new TreeMap<>();
     copy(
         source,
@@ -171,7 +171,7 @@ record CopyRules(KafkaSettings standby) {
    * Returns the values that keep a copy from deleting by age or size what its source keeps, until
    * it has the same cleanup.
    */
-  Map<String, String> holding(String name, TopicConfigs source, TopicConfigs copy) {
+  Map<String, String> unlimitedRetention(String name, TopicConfigs source, TopicConfigs copy) {
     Map<String, String> settings = new TreeMap<>();
     if (!source.policy().deletes()) {
       TopicConfigs.RETENTION.stream()

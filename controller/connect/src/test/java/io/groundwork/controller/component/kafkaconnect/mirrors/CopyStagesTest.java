@@ -74,7 +74,7 @@ class CopyStagesTest implements NodeChanges {
     if (query instanceof MirrorQuery.ReadConfigs) {
       return new MirrorAnswer.Configs(
           Stream.ofNullable(host.equals("c1") ? source : copy)
-              .map(each -> new MirrorAnswer.Configs.Alike(each, List.of("orders")))
+              .map(each -> new MirrorAnswer.Configs.TopicGroup(each, List.of("orders")))
               .toList());
     }
     return query instanceof TopicQuery.Measure

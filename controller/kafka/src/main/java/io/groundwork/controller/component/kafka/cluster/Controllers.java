@@ -4,11 +4,9 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QueryResult;
-import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -41,103 +39,6 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   public static final String VOTERS = "controller.quorum.voters";
 
   private static final Function<PlanContext, Optional<Controllers>> READ = Controllers::read;
-
-  /**
-   * One controller.
-   *
-   * @param id from the inventory or from its disk
-   * @param process the configuration that it was last started with
-   * @param listeners those of the whole cluster
-   */
-  public record Controller(
-      Host host,
-      int id,
-      KafkaControllerSettings settings,
-      RunningProcess process,
-      KafkaListeners listeners) {
-
-    public String name() {
-      return host.name();
-    }
-
-    /** Checks whether it runs in the process of the broker on its host. */
-    public boolean isCombined() {
-      return Controllers.isCombined(host);
-    }
-
-    /** Returns the name of the component that installs and starts it. */
-    public String component() {
-      return isCombined() ? Broker.NAME : NAME;
-    }
-
-    /** Returns the name of the listener at which Groundwork reaches it. */
-    public String listenerName() {
-      ControllerListener kept = keptListener(host);
-      return kept == null ? listeners.reachedControllerName() : kept.bound().name();
-    }
-
-    /** Returns the port at which Groundwork reaches the controller. */
-    public int port() {
-      return listeners.controllerPort(host, settings.port());
-    }
-
-    /**
-     * Returns the address at which Groundwork reaches the controller: host:port, after {@code
-     * SSL://} if the connection is encrypted.
-     */
-    public String endpoint() {
-      return listeners.scheme() + address();
-    }
-
-    /**
-     * Returns the address under which the other controllers reach it, as host:port. The host is
-     * empty if Kafka takes the machine's canonical name.
-     */
-    public String advertised() {
-      ControllerListener kept = keptListener(host);
-      if (kept == null) {
-        return address();
-      }
-      KeptListener at = kept.advertised();
-      return at.isOnEveryAddress() ? ":" + at.port() : at.on(host.address()).toString();
-    }
-
-    /**
-     * Returns its addresses for a query, separated by commas. An adopted one is asked under the
-     * name that it advertises, which its certificate has.
-     */
-    public String servers() {
-      ControllerListener kept = keptListener(host);
-      if (kept == null) {
-        return listeners.servers(addresses());
-      }
-      List<ServiceAddress> addresses = new ArrayList<>(addresses());
-      if (!kept.advertised().isOnEveryAddress()) {
-        addresses.set(0, kept.advertised().on(host.address()));
-      }
-      return String.join(",", addresses.stream().map(address -> kept.scheme() + address).toList());
-    }
-
-    /** Returns the addresses at which it answers during a run, the inventory's first. */
-    public List<ServiceAddress> addresses() {
-      ControllerListener kept = keptListener(host);
-      return process.addresses(
-          listenerName(),
-          kept == null
-              ? new ServiceAddress(host.address(), port())
-              : kept.bound().on(host.address()));
-    }
-
-    /** Returns the same address as host:port. */
-    public String address() {
-      return addresses().get(0).toString();
-    }
-
-    /** Returns the service to diagnose when a gate stays closed. */
-    public Gate.Suspect suspect() {
-      return new Gate.Suspect(name(), process.unit(), port(), settings.dataDir());
-    }
-  }
 
   /**
    * Returns the controllers of a plan context. Empty if there are none, if one does not take part

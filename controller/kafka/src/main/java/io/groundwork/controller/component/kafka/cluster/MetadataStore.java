@@ -90,9 +90,7 @@ public sealed interface MetadataStore {
     /** Returns the same place for a cluster that one of these controllers may lead. */
     public InZooKeeper ledBy(Controllers others) {
       return new InZooKeeper(
-          servers,
-          chroot,
-          others.all().stream().map(Controllers.Controller::id).collect(Collectors.toSet()));
+          servers, chroot, others.all().stream().map(Controller::id).collect(Collectors.toSet()));
     }
 
     /** Returns the ensemble of an inventory that has brokers. */

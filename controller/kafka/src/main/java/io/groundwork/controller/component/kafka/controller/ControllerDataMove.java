@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
+import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.shared.check.UncopiedData;
 import io.groundwork.controller.report.Event.Finding;

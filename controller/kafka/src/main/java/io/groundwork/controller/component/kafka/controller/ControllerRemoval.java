@@ -7,6 +7,7 @@ import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
@@ -90,7 +91,7 @@ public record ControllerRemoval(Host host, Controllers rest, int id) {
 
     @Override
     public List<Gate.Suspect> suspects() {
-      return controllers.reachable().stream().map(Controllers.Controller::suspect).toList();
+      return controllers.reachable().stream().map(Controller::suspect).toList();
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
 import java.util.stream.Stream;
 
 /** Passes when a controller follows the active one, or is active itself. */

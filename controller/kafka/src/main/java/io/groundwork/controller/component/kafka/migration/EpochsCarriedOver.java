@@ -4,7 +4,7 @@ import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.Controllers.Controller;
+import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore.InZooKeeper;
 import java.time.Duration;
