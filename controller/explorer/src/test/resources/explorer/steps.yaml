@@ -34,6 +34,7 @@
     - {kafka/jvm_options: [-Xss768k]}
     - {kafka/properties/num.network.threads: 2}
     - {kafka/properties/log.retention.hours: 200}
+    - {kafka/properties/log.retention.hours: 24}
     - {kafka/plugins: [{file: "<artifact:org.jspecify:jspecify:1.0.0>"}]}
 - name: broker that cannot start
   edits:
@@ -192,6 +193,7 @@
     - {kafka-connect/port: 8183}
     - {kafka-connect/jvm_options: ["-XX:TieredStopAtLevel=1", -Xss768k]}
     - {kafka-connect/properties/offset.flush.interval.ms: 5000}
+    - {kafka-connect/properties/exactly.once.source.support: enabled}
     - {kafka-connect/version: 3.9.1, kafka-connect/archive: "<connect:3.9.1>"}
     - {/hosts/node2/roles: [kafka, kafka-controller, kafka-connect]}
 - name: connector settings

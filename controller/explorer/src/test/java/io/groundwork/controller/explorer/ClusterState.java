@@ -20,7 +20,7 @@ record ClusterState(Set<String> lines) {
       Pattern.compile(
           String.join(
               "|",
-              "^\\S+ (process|key) ",
+              "^\\S+ (process|key|record) ",
               "groundwork-record",
               "password",
               "groundwork.generation| = # secrets=",

@@ -16,7 +16,7 @@ record Fault(Type type, String host, int event) {
     LOSS,
     /** The host gets an empty system and a new host key. */
     WIPE,
-    /** The broker stops, and an empty directory takes the place of its first log directory. */
+    /** An empty directory takes the place of the first log directory, and the broker restarts. */
     UNMOUNT,
     /** The file system with the broker's configuration is full. */
     FULL_DISK,

@@ -35,6 +35,9 @@ final class LabCluster implements ExploredCluster {
       find "${paths[@]}" -type f -printf 'file %p = %m %u %g\\n'
       find "${paths[@]}" -type f ! -name '*.pem' -exec grep -IH . {} + | sed -E 's/^([^:]*):/line \\1 = /'
       find "${paths[@]}" -type f -name '*.pem' -exec sha256sum {} + | sed -E 's/(.*)  (.*)/key \\2 = \\1/'
+      for record in /var/lib/groundwork/{cluster,hosts,inventories,credentials,data,retired-keys}; do
+        [ ! -f $record ] || echo "record $record = $(sha256sum <$record)"
+      done
       find /opt -maxdepth 2 -name current -printf 'link %p = %l\\n'
       """;
 

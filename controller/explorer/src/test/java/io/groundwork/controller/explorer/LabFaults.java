@@ -7,6 +7,7 @@ import java.time.Instant;
 
 /** Causes faults on the lab's hosts, and repairs the hardware afterwards. */
 record LabFaults(Lab lab, Connections connections) {
+  /** As after a boot without the disk, systemd tries to start the broker. */
   private static final String UNMOUNT =
       """
       systemctl stop kafka
@@ -14,6 +15,13 @@ record LabFaults(Lab lab, Connections connections) {
       echo "$dir" >/root/mount-point
       mv "$dir" /root/disk
       mkdir "$dir"
+      chown --reference=/root/disk "$dir"
+      if systemctl start kafka; then
+        for _ in {1..60}; do
+          [ ! -e "$dir/meta.properties" ] && systemctl -q is-active kafka || break
+          sleep 1
+        done
+      fi
       """;
 
   /** The disk stays away if the broker has new data in its place. */
@@ -81,7 +89,8 @@ record LabFaults(Lab lab, Connections connections) {
       }
       case UNMOUNT -> {
         if (lab.asRoot(host, MOUNT).equals("replaced") && !step.runs("rebuild")) {
-          throw new Violation(Check.DATA, step.run() + " took an empty mount point for the data");
+          throw new Violation(
+              Check.DATA, "the broker on " + host + " took an empty mount point for its data");
         }
       }
       case FULL_DISK -> lab.asRoot(host, FREE);
