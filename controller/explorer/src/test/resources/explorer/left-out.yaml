@@ -2,8 +2,6 @@
 settings:
   No world has Kubernetes or NFS, which need other hosts and other clients:
     [kubeadm.*, kubernetes-kafka.*, kubernetes-zookeeper.*, kubernetes-storage.*, kafka-console.*, pulsar.*, nfs.*]
-  No world is an adopted cluster:
-    [kafka.combined, zookeeper.adopted]
   They choose how Groundwork reaches a host, and leave nothing in the cluster:
     [ssh.*, sudo.*, agent.*]
   They are other ways to write the values of other settings:

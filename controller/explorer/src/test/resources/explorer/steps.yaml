@@ -59,6 +59,12 @@
     - {/hosts/<host>/kafka/id: 7}
     - {/cluster: other}
     - {kafka/adopted: true}
+- name: settings of adoption
+  when: [kafka/adopted]
+  edits:
+    - {kafka/adopted: null, zookeeper/adopted: null}
+    - {kafka/combined: true}
+    - {kafka/properties/delete.topic.enable: false}
 - name: wrong address
   when: ["!/hosts/node4"]
   edits: [{/hosts/<host>/address: <node4>}]
@@ -112,6 +118,7 @@
     - {zookeeper/election_port: 3988}
     - {/hosts/<host>/zookeeper/id: 7}
     - {kafka/chroot: /other}
+    - {zookeeper/adopted: true}
 - name: dynamic reconfiguration
   when: [zookeeper, "!security"]
   edits: [{zookeeper/dynamic_reconfig: true}]
@@ -125,7 +132,7 @@
   edits: [{kafka/metadata: zookeeper}, {kafka/metadata: kraft}]
 - name: upgrade to Kafka 4
   weight: 8
-  when: [kafka/metadata=kraft, "!/hosts/node4"]
+  when: [kafka/metadata=kraft, zookeeper, "!/hosts/node4"]
   part: kraft
   edits:
     - {kafka/version: <kafka-4-version>, kafka/archive: <kafka-4>, kafka/metadata: null, kafka/properties/zookeeper.session.timeout.ms: null,
@@ -239,7 +246,7 @@
 - name: add a broker
   weight: 2
   when: ["!/hosts/node4", "!kafka/restart"]
-  edits: [{/hosts/node4: {address: <node4>, roles: [kafka], kafka: {id: 3}}}]
+  edits: [{/hosts/node4: {address: <node4>, roles: [kafka], kafka: {id: 4}}}]
 - name: add a controller
   when: ["!/hosts/node4", "!zookeeper"]
   edits: [{/hosts/node4: {address: <node4>, roles: [kafka-controller], kafka-controller: {id: 3003}}}]
@@ -279,8 +286,9 @@
 - {name: rebuild, commands: [rebuild --host <host>]}
 - {name: reinstall, commands: [reinstall --with <reimage> --boot-timeout 3m, reinstall --with <reimage> --boot-timeout 3m --limit <host>]}
 - {name: reset, commands: [reset, reset --only kafka, reset --limit <host>]}
-# A new cluster cannot begin in a migration.
-- {name: delete the cluster, when: ["!kafka/metadata=migrating", "!kafka/metadata=kraft"], commands: [reset --delete-data prod]}
+- {name: hand back, weight: 4, when: [kafka/adopted], commands: [reset, reset, reset --no-hand-back]}
+# A new cluster can begin neither in a migration nor with a take-over.
+- {name: delete the cluster, when: ["!kafka/metadata=migrating", "!kafka/metadata=kraft", "!kafka/adopted"], commands: [reset --delete-data prod]}
 - {name: remove a topic, commands: [remove --topic archive], then: {kafka/topics/archive: null}}
 - {name: remove a topic in use, commands: [remove --topic orders, remove --topic __consumer_offsets]}
 

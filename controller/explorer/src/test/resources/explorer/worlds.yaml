@@ -8,6 +8,13 @@ worlds:
   migration-tls: [[base, brokers, zookeeper, tls], [migrating]]
   standby: [[base, brokers, kraft, standby]]
   standby-tls: [[base, brokers, kraft, tls, standby, sink-acls]]
+  adopted-zookeeper: [[base, brokers, zookeeper, adopted, tutorial]]
+  adopted-kraft: [[base, brokers, kraft, adopted, controllers]]
+
+# The layouts of vagrant/handmade that the first install takes over.
+layouts:
+  adopted-zookeeper: tutorial
+  adopted-kraft: controllers
 
 # Edits, written as in steps.yaml.
 parts:
@@ -94,6 +101,41 @@ parts:
             value.converter: org.apache.kafka.connect.storage.StringConverter
   sink-acls:
     kafka-connect/connectors/sink/topics: {orders: [read]}
+  adopted:
+    kafka/adopted: true
+    kafka/version: <kafka-3-version>
+    kafka/archive: <kafka-3>
+    /hosts/node1/kafka/id: 1
+    /hosts/node2/kafka/id: 2
+    /hosts/node3/kafka/id: 3
+  tutorial:
+    kafka/chroot: /
+    kafka/log_dirs: [/home/kafka/logs]
+    zookeeper: {adopted: true, version: 3.8.4, archive: <kafka-3>, heap: 256m, data_dir: /home/kafka/zookeeper}
+  # The login is a property and not the layout's JAAS file, which a wiped host would lack.
+  controllers:
+    kafka/metadata: kraft
+    kafka/log_dirs: [/var/lib/kafka/data]
+    kafka/properties/listeners: "PLAINTEXT://{address}:9092"
+    kafka/properties/controller.listener.names: QUORUM
+    kafka/properties/listener.security.protocol.map: "QUORUM:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT"
+    kafka/properties/sasl.enabled.mechanisms: PLAIN
+    kafka/properties/sasl.mechanism.controller.protocol: PLAIN
+    kafka/properties/listener.name.quorum.plain.sasl.jaas.config: >-
+      org.apache.kafka.common.security.plain.PlainLoginModule required username="member" password="handmade-member-secret";
+    kafka-controller/data_dir: /var/lib/controller/data
+    kafka-controller/properties:
+      listeners: "QUORUM://:9093"
+      controller.listener.names: QUORUM
+      listener.security.protocol.map: "QUORUM:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT"
+      sasl.enabled.mechanisms: PLAIN
+      sasl.mechanism.controller.protocol: PLAIN
+      listener.name.quorum.plain.sasl.jaas.config: >-
+        org.apache.kafka.common.security.plain.PlainLoginModule required username="member" password="handmade-member-secret"
+        user_member="handmade-member-secret";
+    /hosts/node1/kafka-controller/id: 9991
+    /hosts/node2/kafka-controller/id: 9992
+    /hosts/node3/kafka-controller/id: 9993
   # The cluster that a standby copies. No step changes it.
   source:
     /cluster: east

@@ -23,6 +23,7 @@ record LabWorlds(Lab lab) implements Exploration.Worlds {
       restore(world.name());
     } else {
       erase(world);
+      world.layout().ifPresent(this::makeByHand);
       for (InventoryVersion inventory : world.installs()) {
         install(inventory);
       }
@@ -63,6 +64,19 @@ record LabWorlds(Lab lab) implements Exploration.Worlds {
     if (world.isStandby()) {
       install(World.source());
     }
+  }
+
+  private void makeByHand(String layout) {
+    RunningCommand.start(
+            Map.of(),
+            List.of(
+                Lab.sources().resolve("vagrant/handmade/make").toString(),
+                "--name",
+                lab.directory().getFileName().toString(),
+                layout,
+                new Placeholders(lab).fill("<kafka-3-version>")))
+        .await(Duration.ofMinutes(10))
+        .expectExit(0);
   }
 
   private void awaitBrokers(InventoryVersion inventory) {

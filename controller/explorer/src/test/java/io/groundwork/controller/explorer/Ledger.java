@@ -18,7 +18,9 @@ final class Ledger {
 
   private final List<Message> messages = new ArrayList<>();
   private final Map<Reader, Long> commits = new LinkedHashMap<>();
-  private int numbers;
+
+  /** The numbers of a handmade cluster's own messages are lower. */
+  private int numbers = 1000;
 
   synchronized String nextNumber() {
     return String.valueOf(++numbers);

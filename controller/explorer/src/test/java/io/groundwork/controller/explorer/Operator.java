@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -260,7 +261,8 @@ final class Operator {
   /** Installs the last inventory on blank hosts, and compares the two clusters. */
   void compareWithFreshInstall() throws IOException {
     boolean cannotBeNew =
-        verified.has("kafka/adopted")
+        Stream.of(inventories.get(0), verified)
+                .anyMatch(each -> each.has("kafka/adopted") || each.has("zookeeper/adopted"))
             || (verified.has("zookeeper") && verified.has("kafka-controller"));
     if (hasFailedOver || cannotBeNew) {
       return;

@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The cluster from which a sequence starts, as the inventories that are installed in turn. */
 record World(String name, List<InventoryVersion> installs) {
   private static final Definitions DEFINITIONS = Yaml.resource("worlds.yaml", Definitions.class);
 
   record Definitions(
-      Map<String, List<List<String>>> worlds, Map<String, Map<String, JsonNode>> parts) {}
+      Map<String, List<List<String>>> worlds,
+      Map<String, String> layouts,
+      Map<String, Map<String, JsonNode>> parts) {}
 
   static List<String> names() {
     return List.copyOf(DEFINITIONS.worlds().keySet());
@@ -48,5 +51,10 @@ record World(String name, List<InventoryVersion> installs) {
 
   boolean isStandby() {
     return inventory().has("kafka-connect/mirrors");
+  }
+
+  /** Returns the layout of vagrant/handmade that runs before the first install. */
+  Optional<String> layout() {
+    return Optional.ofNullable(DEFINITIONS.layouts().get(name));
   }
 }
