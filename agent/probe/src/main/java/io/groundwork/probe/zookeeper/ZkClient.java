@@ -55,10 +55,12 @@ final class ZkClient implements Watcher, AutoCloseable {
   }
 
   /** Only the client that uses Netty can encrypt connections. */
-  private static void encrypt(ZKClientConfig config, EnsembleIdentity identity) {
+  static void encrypt(ZKClientConfig config, EnsembleIdentity identity) {
     config.setProperty(
         ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+    // The client's default is TLS 1.3 alone, for which ZooKeeper 3.8.4 has no cipher suite.
+    config.setProperty("zookeeper.ssl.enabledProtocols", "TLSv1.2,TLSv1.3");
     config.setProperty("zookeeper.ssl.keyStore.type", "PEM");
     config.setProperty("zookeeper.ssl.keyStore.location", identity.keyPath());
     config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
