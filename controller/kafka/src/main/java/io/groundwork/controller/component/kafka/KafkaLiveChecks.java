@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
@@ -19,6 +20,7 @@ import io.groundwork.controller.component.kafka.broker.UnlistedBrokers;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.component.kafka.controller.VoterEdits;
@@ -33,6 +35,7 @@ import io.groundwork.controller.component.kafka.process.TakeoverValues;
 import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicChecks;
 import io.groundwork.controller.component.shared.service.HandBackValues;
+import io.groundwork.controller.component.zookeeper.EncryptionScope;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
@@ -114,6 +117,11 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
         .ifPresent(
             brokers ->
                 new OwnershipGuard(planContext, brokers).review(isInRun, nodeQueries, findings));
+    if (MigrationState.wanted(planContext.inventory()).hasZooKeeperBrokers()
+        && drifted.keySet().stream()
+            .anyMatch(each -> each instanceof File file && file.path().equals(Broker.PROPERTIES))) {
+      new EncryptionScope(planContext, isInRun).checkOmittedMembers(findings);
+    }
   }
 
   /** The members get the files of the former installation, whatever the inventory says. */

@@ -221,4 +221,10 @@ public record ZooKeeperListeners(
   @Nullable Integer plainPort(Host host) {
     return wanted.isPlain() ? ZooKeeper.settings(host).clientPort() : null;
   }
+
+  /** Checks whether a member serves clients at this port after the change. */
+  boolean willServe(Host host, int port) {
+    return (wanted.isPlain() && port == port(host, false))
+        || (wanted.isEncrypted() && port == port(host, true));
+  }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,15 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
         new HandBackValues(ZooKeeper.NAME, ZooKeeperPhases.CFG, ZooKeeperLiveChecks::goingBack);
     HandBackValues.handBack(drifted)
         .ifPresent(handBack -> values.report(planContext, handBack, nodeQueries, findings));
+  }
+
+  @Override
+  public void checkDependants(
+      Map<Resource, Drift> drifted,
+      BiPredicate<String, String> isInRun,
+      NodeQueries nodeQueries,
+      Findings findings) {
+    new EncryptionScope(planContext, isInRun).checkOmittedBrokers(findings);
   }
 
   private static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {

@@ -2,14 +2,19 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -192,5 +197,71 @@ class EncryptedEnsembleTest {
             "components.kafka.properties.zookeeper.ssl.client.enable: 'zookeeper.ssl.client.enable'"
                 + " cannot be set as a property",
             "components.zookeeper.dynamic_reconfig: dynamic_reconfig is not supported with TLS");
+  }
+
+  /** Returns what the review says of a run with only these components. */
+  private List<String> splitRun(String... components) {
+    Findings findings = new Findings();
+    Resource properties = cluster.file("/etc/kafka/server.properties", "kafka", "node1");
+    for (String component : components) {
+      PlanContextBuilder.component(component)
+          .liveChecks(cluster.planContext())
+          .checkDependants(
+              Map.of(properties, Drift.NONE),
+              (name, host) -> List.of(components).contains(name),
+              (host, query) -> new Answer.Failure("refused", false),
+              findings);
+    }
+    return findings.all().stream()
+        .filter(each -> each.check().equals("zookeeper-encryption"))
+        .map(Finding::seen)
+        .toList();
+  }
+
+  private void brokersUse(int port) {
+    for (String host : cluster.hosts()) {
+      cluster
+          .facts(host)
+          .listener(9092, "kafka.service")
+          .file(
+              STARTED + "kafka.service/etc/kafka/server.properties#zookeeper.connect=",
+              "zookeeper.connect=10.77.0.11:" + port + "/kafka");
+    }
+  }
+
+  @Test
+  void neitherSideRequiresTlsAlone() {
+    runningUnencrypted();
+    brokersUse(2181);
+
+    assertThat(splitRun("kafka")).singleElement().asString().contains("to ZooKeeper with TLS");
+    assertThat(splitRun("zookeeper"))
+        .singleElement()
+        .asString()
+        .contains("close the port", "node3");
+    assertThat(splitRun("zookeeper", "kafka")).isEmpty();
+  }
+
+  @Test
+  void neitherSideGivesUpTlsAlone() {
+    running("CERTIFICATE://10.77.0.11:9095", OWN_KEY, "sslQuorum=true");
+    brokersUse(2182);
+    encryption("none");
+
+    assertThat(splitRun("kafka")).singleElement().asString().contains("without TLS");
+    assertThat(splitRun("zookeeper")).hasSize(1);
+  }
+
+  @Test
+  void zooKeeperCanOpenBothPortsFirst() {
+    runningUnencrypted();
+    brokersUse(2181);
+    encryption("both");
+    assertThat(splitRun("zookeeper")).isEmpty();
+
+    running("PLAINTEXT://10.77.0.11:9092", OWN_KEY, "sslQuorum=true", "clientPort=2181");
+    encryption("required");
+    assertThat(splitRun("kafka")).isEmpty();
+    assertThat(splitRun("zookeeper")).hasSize(1);
   }
 }
