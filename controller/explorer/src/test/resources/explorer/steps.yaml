@@ -199,7 +199,7 @@
     - {kafka-connect/heap: 416m}
     - {kafka-connect/port: 8183}
     - {kafka-connect/jvm_options: ["-XX:TieredStopAtLevel=1", -Xss768k]}
-    - {kafka-connect/properties/offset.flush.interval.ms: 5000}
+    - {kafka-connect/properties/offset.flush.interval.ms: 4000}
     - {kafka-connect/properties/exactly.once.source.support: enabled}
     - {kafka-connect/version: 3.9.1, kafka-connect/archive: "<connect:3.9.1>"}
     - {/hosts/node2/roles: [kafka, kafka-controller, kafka-connect]}

@@ -123,7 +123,7 @@ final class AccessCheck {
     }
     for (String host : inventory.hostsWith("kafka-connect")) {
       Properties worker = properties(host, "/etc/kafka-connect/worker.properties");
-      found.addAll(ofConnectors(host));
+      found.addAll(ofConnectors(inventory, host));
       found.add(
           new Credential(
               "the workers",
@@ -134,19 +134,24 @@ final class AccessCheck {
     return found;
   }
 
-  private List<Credential> ofConnectors(String host) throws IOException {
+  private List<Credential> ofConnectors(InventoryVersion inventory, String host)
+      throws IOException {
     List<Credential> found = new ArrayList<>();
     for (String file :
         lab.asRoot(host, "find /etc/kafka-connect -path '*/secrets/*.properties'")
             .lines()
             .toList()) {
       String entry = file.endsWith("/sink.properties") ? "connectors/sink" : "mirrors/east";
-      found.add(
-          new Credential(
-              file,
-              "password",
-              "kafka-connect/" + entry + "/renewal",
-              Connections.password(properties(host, file).getProperty("admin.override." + LOGIN))));
+      String login = properties(host, file).getProperty("admin.override." + LOGIN);
+      if (login != null) {
+        String path = "kafka-connect/" + entry;
+        Credential credential =
+            new Credential(file, "password", path + "/renewal", Connections.password(login));
+        // The account of an unlisted connector may be gone before its file.
+        if (inventory.has(path) || logsIn(credential)) {
+          found.add(credential);
+        }
+      }
     }
     return found;
   }

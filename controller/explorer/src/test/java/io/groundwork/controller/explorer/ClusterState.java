@@ -23,7 +23,7 @@ record ClusterState(Set<String> lines) {
               "^\\S+ (process|key|record) ",
               "groundwork-record",
               "password",
-              "groundwork.generation| = # secrets=",
+              "groundwork.(generation|renewal)| = # secrets=",
               // One generation of keys, and the digest that covers it. Two are an unfinished
               // lock-out.
               "GROUNDWORK_KEYS=[0-9.]+ |GROUNDWORK_UNIT=",

@@ -80,7 +80,10 @@ final class LabCluster implements ExploredCluster {
     List<String> sourceTopics = new ArrayList<>(sourceTopics());
     if (step.runs("failover")) {
       // The operator stops the clients of the topics that the file lists.
-      sourceTopics.removeAll(inventory.mirroredTopics());
+      sourceTopics.removeIf(
+          topic ->
+              inventory.mirroredTopics().contains(topic)
+                  || inventory.has("kafka-connect/mirrors/east/names"));
     }
     RunResult result;
     try (Traffic own = traffic(connections, inventory, ledger, List.of("orders"));

@@ -1,5 +1,6 @@
 package io.groundwork.controller.explorer;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -78,9 +79,11 @@ final class Operator {
     } else {
       judge(step, result);
     }
-    if (result.hasInvalidInventory()) {
-      // Every further command would only repeat the errors of the file.
+    if (result.hasInvalidInventory()
+        || (step.runs("install") && result.isRefusal() && condition == Condition.VERIFIED)) {
+      // The next steps would only repeat the errors of the file.
       inventories.add(verified);
+      used.removeFirst();
     }
     if (!hasFailedOver && used.size() >= UNFINISHED_COMMANDS) {
       recover();
@@ -144,7 +147,14 @@ final class Operator {
       condition = Condition.DISTURBED;
       interrupted =
           result.exit() != 0
-                  && step.runs("remove --host", "reboot", "rebuild", "reinstall", "reset")
+                  && step.runs(
+                      "remove --host",
+                      "remove --mirror",
+                      "remove --connector",
+                      "reboot",
+                      "rebuild",
+                      "reinstall",
+                      "reset")
               ? step.run()
               : interrupted;
       checkData();
@@ -219,6 +229,10 @@ final class Operator {
     Set<InventoryVersion> candidates = new LinkedHashSet<>(List.of(present()));
     candidates.addAll(used);
     candidates.add(verified);
+    // A mirror that was removed cannot come back.
+    if (used.stream().anyMatch(each -> !each.has("kafka-connect/mirrors"))) {
+      candidates.add(verified.with(Map.of("kafka-connect/mirrors", NullNode.instance)));
+    }
     Map<InventoryVersion, RunResult> failures = new LinkedHashMap<>();
     // Advice can lead to further advice, as for a new host key and then for missing data.
     for (int round = 0; round < 3; round++) {
@@ -244,6 +258,9 @@ final class Operator {
   private void followAdvice(InventoryVersion inventory, RunResult failure) throws IOException {
     for (String command : failure.advice()) {
       run(inventory, command);
+    }
+    if (!inventory.has("kafka-connect/connectors/sink") && failure.mentions("sink has failed")) {
+      run(inventory, "remove --connector sink");
     }
     // The manual says to run an interrupted command again.
     if (interrupted != null && run(inventory, interrupted).exit() == 0) {

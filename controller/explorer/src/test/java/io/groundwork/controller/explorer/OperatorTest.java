@@ -138,4 +138,12 @@ class OperatorTest {
     cluster.hosts.add("node1 file /etc/kafka/left-over = 644");
     fails(Check.FRESH_INSTALL, NEW_HEAP);
   }
+
+  @Test
+  void aRefusedEditDoesNotHideTheNextStep() throws Exception {
+    cluster.answer("install", 3);
+    take(NEW_HEAP);
+    take("run: restart");
+    assertThat(cluster.journal).containsSequence("install with 1g", "restart with 384m");
+  }
 }

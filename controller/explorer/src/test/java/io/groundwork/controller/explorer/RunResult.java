@@ -36,6 +36,7 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
   /** Checks whether the command has failed, and claims that it has not begun to change anything. */
   boolean isRefusal() {
     return (exit == 3 || exit == 5)
+        && !mentions("fail-over begun")
         && eventsOf("resource")
             .noneMatch(event -> event.path("outcome").asText().matches("changed|stuck"))
         && eventsOf("note").noneMatch(event -> event.path("text").asText().startsWith("stage "));
