@@ -38,6 +38,7 @@ final class CopyPlan {
   private final List<String> otherCleanups = new ArrayList<>();
   private final List<String> cleanupLines = new ArrayList<>();
   private final List<String> statedTooLow = new ArrayList<>();
+  private boolean mayDeleteMessages;
 
   /** Which existing copies get {@link CopyRules#headroom}. */
   enum Headroom {
@@ -103,6 +104,7 @@ final class CopyPlan {
   private void compareCopy(String name, TopicConfigs source, TopicConfigs copy, Headroom headroom)
       throws IOException {
     Map<String, String> settings = rules.missingSettings(name, source, copy);
+    mayDeleteMessages |= !settings.keySet().stream().allMatch(CopyRules::isLimit);
     var policy = new TopicReader.PolicyChange(copy.policy(), copy.with(settings).policy());
     if (settings.containsKey(TopicState.CLEANUP)
         && !ClusterTopics.reader(mirror.workers().brokers(), nodeQueries)
@@ -159,6 +161,14 @@ final class CopyPlan {
    */
   List<Difference> drift() {
     return drift;
+  }
+
+  /**
+   * Returns an error if a copy may delete what its source keeps. A lower limit only stops the
+   * mirror, which a fail-over notices.
+   */
+  Level severity(Level ofLimits) {
+    return mayDeleteMessages ? Level.ERROR : ofLimits;
   }
 
   /** Returns all that is wrong with existing copies. */

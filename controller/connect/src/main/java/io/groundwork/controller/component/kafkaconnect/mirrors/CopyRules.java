@@ -143,6 +143,11 @@ record CopyRules(KafkaSettings standby) {
     return unstated(name, settings);
   }
 
+  /** Checks whether a setting says which messages a topic accepts, and not which it keeps. */
+  static boolean isLimit(String setting) {
+    return LIMITS.contains(setting);
+  }
+
   private static boolean isStricter(String limit, TopicConfigs source, TopicConfigs copy) {
     return LIMITS.contains(limit)
         && (!limit.equals(MESSAGE_BYTES) || source.values().containsKey(limit))

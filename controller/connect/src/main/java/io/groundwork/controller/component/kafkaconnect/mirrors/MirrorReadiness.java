@@ -170,7 +170,7 @@ public final class MirrorReadiness {
     new TreeMap<>(readiness.flaws()).forEach(this::describe);
     CopyPlan copies = new CopyPlan(mirror, nodeQueries);
     copies.compare(stored.topics()::matches, CopyPlan.Headroom.CHANGED);
-    found.addAll(copies.findings(ofLag));
+    found.addAll(copies.findings(stored.failover() == null ? copies.severity(ofLag) : ofLag));
     compareRights();
   }
 
