@@ -77,8 +77,9 @@ public interface LiveChecks {
       Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {}
 
   /**
-   * Returns phases that stop services which the inventory no longer has, if nothing uses them now.
-   * They follow all other phases of an install.
+   * Returns phases that stop services or delete files which the inventory no longer has, if nothing
+   * uses them. They follow all other phases of an install. A phase is dropped if --limit leaves out
+   * one of its hosts.
    */
   default List<Phase> stopUnusedServices(NodeQueries nodeQueries, Findings findings) {
     return List.of();
@@ -92,6 +93,12 @@ public interface LiveChecks {
 
   /** Checks that the work which the services were given has not failed. Plan does not ask. */
   default void checkWork(NodeQueries nodeQueries, Findings findings) {}
+
+  /**
+   * Checks the part of that work which a restart of any member of the cluster can end for good. The
+   * facts may be those from before the change.
+   */
+  default void checkTasks(NodeQueries nodeQueries, Findings findings) {}
 
   /**
    * Checks what a change must not wait for: that a cluster could take the place of another, or that

@@ -9,6 +9,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.RestartGroup;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
@@ -59,6 +60,7 @@ public final class RebootOperation implements Operation {
           Stream.concat(round.hosts().stream(), doneElsewhere(context, round.services()).stream())
               .map(host -> context.executor().start(host::removeRecord))
               .toList());
+      new LiveCheckRunner(context).reportFailedTasks(round.services().planContext());
     }
   }
 

@@ -20,6 +20,7 @@ import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.GateTimeout;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.gate.LiveVerification;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
@@ -150,6 +151,7 @@ final class RebuildHost {
             + (keys.isNeeded() ? "" : ", and no other host was changed"));
     if (!isInRound) {
       keys.lockOut();
+      new LiveCheckRunner(context).reportFailedTasks(planContext);
     }
   }
 

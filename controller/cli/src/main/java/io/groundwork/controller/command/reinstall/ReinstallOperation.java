@@ -16,6 +16,7 @@ import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -88,6 +89,9 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
           copies,
           hosts,
           due.isEmpty() && InventoryHistory.digest(inventory).equals(found.lockOut()));
+    }
+    if (!options.dryRun()) {
+      new LiveCheckRunner(context).reportFailedTasks(hosts);
     }
   }
 

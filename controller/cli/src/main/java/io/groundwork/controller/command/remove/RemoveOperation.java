@@ -14,6 +14,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
@@ -148,6 +149,7 @@ public final class RemoveOperation implements Operation {
     leaving.finish(memberExits);
     review.recordRemoval();
     keys.lockOut();
+    new LiveCheckRunner(others).reportFailedTasks(rest);
   }
 
   /** What a removal changes on the hosts that stay, and uninstalls from the one that leaves. */

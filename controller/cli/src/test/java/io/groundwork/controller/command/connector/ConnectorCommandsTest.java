@@ -15,6 +15,10 @@ import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
@@ -23,6 +27,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectorCommandsTest {
   private static final Resource NO_SECRETS = new File.Reverted(SecretsFile.path("shop"), "a=b");
@@ -119,5 +125,24 @@ class ConnectorCommandsTest {
 
     cluster.awaited = new Answer.Failure("task 0 has failed", true);
     assertThat(run(new RestartConnectorOperation("shop", false, UserConsent.GIVEN))).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kafka, 3", "kafka-controller, 3", "kafka-connect, 3", "jdk, 0"})
+  void aFailedTaskEndsAChangeOfAnyPartOfItsCluster(String only, int exit) {
+    scenario.only = List.of(only);
+
+    int ended =
+        run(
+            context ->
+                new LiveCheckRunner(context)
+                    .checkAfterChange(
+                        ClusterPlan.join(
+                            new Preflight(context).connect(Access.VERIFY), List.of())));
+
+    assertThat(scenario.events(Event.Finding.class))
+        .filteredOn(each -> each.check().equals("connector-failed"))
+        .hasSize(exit == 0 ? 0 : 1);
+    assertThat(ended).isEqualTo(exit);
   }
 }

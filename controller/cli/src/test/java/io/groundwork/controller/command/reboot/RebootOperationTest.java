@@ -3,6 +3,7 @@ package io.groundwork.controller.command.reboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.FailedTask;
 import io.groundwork.controller.report.Event;
 import java.util.List;
 import java.util.Map;
@@ -178,5 +179,14 @@ class RebootOperationTest extends RebootScenario {
     machine("d").node.unreachable = "";
     assertThat(reboot(null, false)).isZero();
     assertThat(hostsThat("reboots")).containsExactlyInAnyOrder("a", "b", "c", "d");
+  }
+
+  @Test
+  void aFailedTaskIsAnErrorAfterTheWholeRound() {
+    scenario.components.get("broker").liveChecks = new FailedTask();
+
+    assertThat(reboot(null, false)).isEqualTo(3);
+    assertThat(hostsThat("reboots")).hasSize(4);
+    assertThat(machines.values()).allMatch(machine -> machine.record == null);
   }
 }

@@ -20,6 +20,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.FailedTask;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
@@ -77,6 +78,16 @@ class RebuildOperationTest {
   private void markReinstalled(String host) {
     scenario.nodes.get(host).differs(CONF, "missing");
     scenario.nodes.get(host).differs(KEEPER, "running");
+  }
+
+  @Test
+  void aFailedTaskIsAnErrorAfterTheRebuild() {
+    scenario.components.get("keeper").liveChecks = new FailedTask();
+
+    run(NEW);
+
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.journal.lines()).contains("gate in sync");
   }
 
   @Test

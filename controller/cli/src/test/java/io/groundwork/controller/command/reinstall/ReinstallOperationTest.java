@@ -8,6 +8,7 @@ import io.groundwork.agent.node.MachineLayout;
 import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.RestoredUser;
 import io.groundwork.controller.engine.Cancellation;
+import io.groundwork.controller.engine.FailedTask;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,6 +77,14 @@ class ReinstallOperationTest extends ReinstallScenario {
 
     expect(3, "not confirmed");
     assertThat(applied).isEmpty();
+  }
+
+  @Test
+  void aFailedTaskIsAnErrorAfterTheWholeRound() {
+    scenario.components.get("broker").liveChecks = new FailedTask();
+
+    expect(3, "it has failed");
+    assertThat(calledFor()).isEqualTo(HOSTS);
   }
 
   static IntStream steps() {

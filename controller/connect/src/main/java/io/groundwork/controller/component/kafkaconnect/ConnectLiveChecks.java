@@ -5,11 +5,13 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorHealth;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorReview;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.UnusedSecrets;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
@@ -41,14 +43,25 @@ record ConnectLiveChecks(
 
   @Override
   public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
-    mirrors()
-        .forEach(
-            mirror -> new MirrorReadiness(mirror, nodeQueries).findings().forEach(findings::add));
+    for (Mirror mirror : mirrors()) {
+      new MirrorReadiness(mirror, nodeQueries).findings().forEach(findings::add);
+      new MirrorEdits(mirror, nodeQueries, findings).checkUnfinishedRemoval();
+    }
   }
 
   @Override
   public void checkWork(NodeQueries nodeQueries, Findings findings) {
     new ConnectorHealth(workers, wanted).checkWork(nodeQueries, findings);
+  }
+
+  @Override
+  public void checkTasks(NodeQueries nodeQueries, Findings findings) {
+    new ConnectorHealth(workers, wanted).checkTasks(nodeQueries, findings);
+  }
+
+  @Override
+  public List<Phase> stopUnusedServices(NodeQueries nodeQueries, Findings findings) {
+    return new UnusedSecrets(new Connectors(planContext, workers, wanted)).phases(nodeQueries);
   }
 
   @Override

@@ -239,7 +239,7 @@ public final class KafkaConnectComponent
     afterStart.addAll(connectors.afterStart());
     afterStart.addAll(Mirror.arrivalPhase(mirrors));
     return new WorkerPhases(planContext, workers)
-        .all(beforeRestarts, afterStart, connectors.withNewSecrets());
+        .all(beforeRestarts, afterStart, connectors.withNewSecrets(), connectors::hasFormerBrokers);
   }
 
   private static PluginChecks plugins(PlanContext planContext, Workers workers) {

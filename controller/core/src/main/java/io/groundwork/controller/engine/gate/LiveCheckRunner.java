@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.gate;
 
+import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
@@ -12,12 +13,15 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the running services of the selected components whether they are as the inventory says. */
@@ -124,7 +128,34 @@ public final class LiveCheckRunner {
   public PlanContext checkAfterChange(ClusterPlan plan) {
     PlanContext present = new Preflight(context).refreshFacts(plan.planContext());
     begin(plan.phaseList(), present).finish(true);
+    reportFailedTasks(present, component -> !isSelected(component));
     return present;
+  }
+
+  /** Reports the failed tasks of the selected clusters, after members have been away. */
+  public void reportFailedTasks(PlanContext planContext) {
+    reportFailedTasks(planContext, component -> true);
+  }
+
+  private void reportFailedTasks(PlanContext planContext, Predicate<Component> isAsked) {
+    Inventory inventory = planContext.inventory();
+    List<Component> all =
+        context.runInputs().components().values().stream()
+            .filter(each -> !planContext.hostsWith(each.schema().name()).isEmpty())
+            .toList();
+    List<String> clusters =
+        all.stream()
+            .filter(this::isSelected)
+            .flatMap(each -> Stream.ofNullable(ClusteredComponent.clusterOf(each, inventory)))
+            .toList();
+    Findings findings = new Findings();
+    for (Component each : all) {
+      String cluster = ClusteredComponent.clusterOf(each, inventory);
+      if (cluster != null && clusters.contains(cluster) && isAsked.test(each)) {
+        each.liveChecks(planContext).checkTasks(context.sessionPool(), findings);
+      }
+    }
+    findings.all().forEach(this::report);
   }
 
   /** Checks that have begun. */

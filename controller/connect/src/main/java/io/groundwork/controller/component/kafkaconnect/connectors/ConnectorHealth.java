@@ -35,15 +35,21 @@ public final class ConnectorHealth {
 
   /** Reports each failure as an error; tasks that have failed for the same cause share one. */
   public void checkWork(NodeQueries nodeQueries, Findings findings) {
-    if (workers.running().isEmpty()) {
-      return;
+    if (!workers.running().isEmpty()) {
+      checkTasks(nodeQueries, findings);
     }
+  }
+
+  /** Does the same, and also asks workers that may have started since the facts were read. */
+  public void checkTasks(NodeQueries nodeQueries, Findings findings) {
     try {
       ClusterConnectors.read(workers, nodeQueries)
           .byName()
           .forEach((name, state) -> failures(name, state).forEach(findings::add));
     } catch (IOException e) {
-      findings.add(LiveChecks.noAnswer(null, "the connectors", String.valueOf(e.getMessage())));
+      if (!workers.running().isEmpty()) {
+        findings.add(LiveChecks.noAnswer(null, "the connectors", String.valueOf(e.getMessage())));
+      }
     }
   }
 

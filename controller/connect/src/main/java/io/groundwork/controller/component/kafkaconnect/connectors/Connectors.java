@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -40,6 +41,12 @@ public final class Connectors {
         .filter(each -> workers.running().stream().anyMatch(each::lacksSecrets))
         .map(each -> each.wanted().name())
         .collect(Collectors.toSet());
+  }
+
+  /** Checks whether an installed connector knows only brokers that the inventory has replaced. */
+  public boolean hasFormerBrokers(String name, ConnectorState installed) {
+    return all.stream()
+        .anyMatch(each -> each.wanted().name().equals(name) && each.replacesBrokersOf(installed));
   }
 
   /** Returns the phase that writes the secrets; none without connectors. */

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Masker;
 import io.groundwork.inventory.Secret;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,28 @@ final class PlannedConnector {
 
   boolean lacksSecrets(Worker worker) {
     return !secrets.isEmpty() && !file.isOn(worker);
+  }
+
+  boolean hasFormerSecrets(Worker worker) {
+    return secrets.isEmpty() && file.existsOn(worker);
+  }
+
+  /**
+   * Checks whether a client of the installed connector knows none of the brokers that it should
+   * use.
+   */
+  boolean replacesBrokersOf(ConnectorState installed) {
+    return installed.settings().entrySet().stream()
+        .filter(each -> each.getKey().endsWith("bootstrap.servers"))
+        .anyMatch(
+            each ->
+                Collections.disjoint(
+                    servers(each.getValue()),
+                    servers(stored.getOrDefault(each.getKey(), each.getValue()))));
+  }
+
+  private static List<String> servers(String list) {
+    return Stream.of(list.split(",", -1)).map(String::strip).toList();
   }
 
   KafkaConnector resource(Worker worker) {

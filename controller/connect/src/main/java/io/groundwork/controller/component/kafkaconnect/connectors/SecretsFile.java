@@ -83,6 +83,11 @@ public final class SecretsFile {
     return stamp(worker).digest().equals(digest);
   }
 
+  /** Returns whether a worker has a file that Groundwork has written, with any secrets. */
+  boolean existsOn(Worker worker) {
+    return stamp(worker).generation() > 0;
+  }
+
   private Stamp stamp(Worker worker) {
     FileFact file = planContext.facts(worker.host()).files().get(evidence(connector));
     Matcher line = STAMP.matcher(file == null ? "" : file.content());

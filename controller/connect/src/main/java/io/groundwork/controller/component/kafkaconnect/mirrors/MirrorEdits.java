@@ -37,6 +37,9 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
       presentConnectors().ifPresent(this::checkStillStopped);
       return;
     }
+    if (stored != null) {
+      checkUnfinishedRemoval();
+    }
     QueryResult<MirrorAnswer.Source> answer = mirror.readSource(nodeQueries);
     MirrorAnswer.Source source = answer.optional().orElse(null);
     if (source == null) {
@@ -70,9 +73,38 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     ConnectorState messages = present.get(mirror.selection().messagesConnector());
     if (stored != null && stored.failover() != null) {
       checkStillStopped(present);
+    } else if (stored != null && isRetired(present)) {
+      reportUnfinishedRemoval();
     } else if (stored != null && messages != null) {
       checkSelectedAgain(stored, MirrorConnector.of(messages.settings()));
     }
+  }
+
+  /**
+   * Finds a mirror that is stopped for good without a fail-over. No install would start it again.
+   */
+  public void checkUnfinishedRemoval() {
+    if (presentConnectors().filter(this::isRetired).isPresent()) {
+      MirrorAnswer.Target target = readTarget();
+      MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
+      if (stored != null && stored.failover() == null) {
+        reportUnfinishedRemoval();
+      }
+    }
+  }
+
+  private boolean isRetired(Map<String, ConnectorState> present) {
+    ConnectorState messages = present.get(mirror.selection().messagesConnector());
+    return messages != null && messages.isRetired();
+  }
+
+  private void reportUnfinishedRemoval() {
+    error(
+        "an unfinished removal has stopped it for good",
+        "nothing is copied",
+        "Run 'groundwork remove --mirror "
+            + mirror.name()
+            + "' again. To copy everything again, then delete the copied topics, and run install.");
   }
 
   /** Returns null if the cluster does not answer. */

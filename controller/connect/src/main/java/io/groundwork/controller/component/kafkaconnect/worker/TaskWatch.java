@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
 import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.QueryResult;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ final class TaskWatch {
   private List<Object> lastSeen = List.of();
   private long steadyFrom;
   private final Set<String> excused = new HashSet<>();
+  private BiPredicate<String, ConnectorState> isIgnored = (name, state) -> false;
 
   TaskWatch(Workers workers, LongSupplier nanos) {
     this.workers = workers;
@@ -53,6 +56,14 @@ final class TaskWatch {
    */
   synchronized void excuse(Set<String> connectors) {
     excused.addAll(connectors);
+  }
+
+  /**
+   * Does not wait for these connectors. Without its brokers, MirrorMaker neither starts nor fails
+   * for minutes.
+   */
+  synchronized void ignore(BiPredicate<String, ConnectorState> connectors) {
+    isIgnored = connectors;
   }
 
   synchronized boolean hasBegun() {
@@ -104,6 +115,7 @@ final class TaskWatch {
         .forEach(
             (name, state) -> {
               if (state.connector().state() != State.STOPPED
+                  && !isIgnored.test(name, state)
                   && !(state.hasFailure() && excused.contains(name))) {
                 all.put("connector " + name, state.connector());
                 for (int id = 0; id < state.tasks().size(); id++) {

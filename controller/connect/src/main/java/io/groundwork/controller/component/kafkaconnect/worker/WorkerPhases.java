@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.worker;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
@@ -37,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +53,13 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
    * @param beforeRestarts further phases before any worker gets new files
    * @param afterStart further phases once all workers run
    * @param withNewSecrets the connectors whose secrets change before the restarts
+   * @param hasFormerBrokers whether a connector reaches its brokers only with its new settings
    */
   public List<Phase> all(
-      List<Phase> beforeRestarts, List<Phase> afterStart, Set<String> withNewSecrets) {
+      List<Phase> beforeRestarts,
+      List<Phase> afterStart,
+      Set<String> withNewSecrets,
+      BiPredicate<String, ConnectorState> hasFormerBrokers) {
     Map<String, TarballService> services = new LinkedHashMap<>();
     List<Gate> gates = new ArrayList<>();
     for (Worker worker : workers.reachable()) {
@@ -63,6 +69,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     }
     TaskWatch watch = new TaskWatch(workers, System::nanoTime);
     watch.excuse(withNewSecrets);
+    watch.ignore(hasFormerBrokers);
     gates.add(new WorkersJoined(workers));
     gates.add(new TasksResumed(workers, watch));
     gates.add(new LeaderReached(workers));

@@ -4,6 +4,7 @@ import static io.groundwork.controller.component.kafkaconnect.connectors.Connect
 import static io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
@@ -86,5 +87,18 @@ class ConnectorHealthTest {
     cluster.runs("shop", Map.of(), RUNNING);
     cluster.hosts.set(ConnectorCluster.SHOP + "/state", "paused");
     assertThat(status()).singleElement().asString().startsWith("ERROR").contains("says paused");
+  }
+
+  @Test
+  void theTasksOfAWorkerThatTheRunHasRebuiltAreChecked() {
+    List.of("c1", "c2").forEach(cluster.hosts::reinstall);
+    cluster.runs("shop", Map.of(), FAILED);
+    Findings findings = new Findings();
+
+    checks().checkTasks((host, query) -> new Answer.Failure("connection refused", false), findings);
+    assertThat(findings.all()).as("while the workers stay stopped").isEmpty();
+
+    checks().checkTasks(cluster, findings);
+    assertThat(findings.all()).extracting(Finding::check).containsExactly("connector-failed");
   }
 }

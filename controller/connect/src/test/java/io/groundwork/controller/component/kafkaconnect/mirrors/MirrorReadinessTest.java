@@ -10,12 +10,15 @@ import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -205,5 +208,28 @@ class MirrorReadinessTest {
     assertThat(settings.get("source.cluster.sasl.jaas.config")).startsWith("${file:");
     assertThat(settings.get("source.cluster.ssl.truststore.certificates"))
         .startsWith("-----BEGIN CERTIFICATE-----");
+  }
+
+  @Test
+  void aMirrorWhoseRemovalWasInterruptedIsNeitherInstalledNorVerified() {
+    String seen = "mirror prod: an unfinished removal has stopped it for good";
+    clusters.workers.runs(
+        MirrorClusters.MESSAGES, Map.of("topics", "orders", ConnectorState.RETIRED, "true"));
+    assertThat(edits()).containsExactly("ERROR " + seen);
+    assertThat(readiness()).contains(seen);
+
+    clusters.stored =
+        Objects.requireNonNull(clusters.stored)
+            .with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.PLANNED, 0, false));
+    assertThat(edits()).isEmpty();
+    assertThat(readiness()).doesNotContain(seen);
+  }
+
+  private List<String> readiness() {
+    Findings findings = new Findings();
+    PlanContextBuilder.component(Worker.NAME)
+        .liveChecks(clusters.standby.planContext())
+        .checkReadiness(clusters, findings);
+    return findings.all().stream().map(Finding::seen).toList();
   }
 }

@@ -4,16 +4,24 @@ import static io.groundwork.controller.component.kafkaconnect.TwoWorkers.C1;
 import static io.groundwork.controller.component.kafkaconnect.TwoWorkers.C2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.TwoWorkers;
 import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkerRollingRestartTest {
   private final TwoWorkers cluster = new TwoWorkers().start();
@@ -183,5 +191,36 @@ class WorkerRollingRestartTest {
     restartFirst();
     cluster.answersRest = false;
     assertThat(mayStop("c2")).isInstanceOf(Verdict.NotYet.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'k1:9192,k2:9192', false", "'k1:9092,k2:9092', true", "'k3:9092, k2:9092', true"})
+  void aConnectorIsNotAwaitedWhileItKnowsOnlyFormerBrokers(String wanted, boolean isAwaited) {
+    String servers = "target.cluster.bootstrap.servers";
+    cluster.hosts.set(
+        TwoWorkers.SETTINGS + "/connectors/copy",
+        "{class: Copy, properties: {" + servers + ": '" + wanted + "'}}");
+    Consumer<State> report =
+        state ->
+            cluster.connectors.put(
+                "copy",
+                new ConnectorState(
+                    "source",
+                    Map.of(servers, "k1:9092,k2:9092"),
+                    new ConnectorState.Instance(state, C1, null),
+                    List.of()));
+    RollingRestartPolicy planned =
+        cluster.hosts.phases("kafka-connect").stream()
+            .map(Phase::rollingRestartPolicy)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElseThrow();
+    report.accept(State.RUNNING);
+    assertThat(planned.stopGates("c1").get(0).check(cluster)).isInstanceOf(Verdict.Pass.class);
+
+    report.accept(State.UNASSIGNED);
+
+    assertThat(planned.stopGates("c2").get(0).check(cluster).why())
+        .isEqualTo(isAwaited ? "not running yet: connector copy" : "");
   }
 }
