@@ -47,7 +47,7 @@ public record DeadMemberRemoval(Ensemble rest, Member gone, ServerLists lists) {
                 rest ->
                     new DeadMemberRemoval(
                         rest,
-                        new Member(host, id, settings, ZooKeeperListeners.of(planContext)),
+                        new Member(host, id, settings, ZooKeeperListeners.of(planContext), false),
                         ServerLists.of(planContext, rest)));
   }
 

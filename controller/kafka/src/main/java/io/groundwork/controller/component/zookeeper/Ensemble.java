@@ -44,7 +44,8 @@ record Ensemble(List<Member> members, Set<Integer> unreachable) {
       if (planContext.isUnreachable(host)) {
         unreachable.add(id);
       }
-      members.add(new Member(host, id, ZooKeeper.settings(host), listeners));
+      boolean hasStarted = RunningMember.of(planContext.facts(host)).properties().exists();
+      members.add(new Member(host, id, ZooKeeper.settings(host), listeners, hasStarted));
     }
     members.sort(Comparator.comparingInt(Member::id));
     return members.size() == unreachable.size()
@@ -78,12 +79,15 @@ record Ensemble(List<Member> members, Set<Integer> unreachable) {
 
   /**
    * Returns the host that sends queries for the whole ensemble, preferably one that also runs
-   * Kafka: one probe then serves both components.
+   * Kafka: one probe then serves both components. A new or reinstalled host comes last, because it
+   * has no certificate yet.
    */
   String queryHost() {
     return reachable().stream()
-        .map(Member::host)
-        .min(Comparator.<Host, Boolean>comparing(h -> !h.has("kafka")).thenComparing(Host::name))
+        .min(
+            Comparator.<Member, Boolean>comparing(m -> !m.hasStarted())
+                .thenComparing(m -> !m.host().has("kafka"))
+                .thenComparing(Member::name))
         .orElseThrow()
         .name();
   }

@@ -11,8 +11,14 @@ import java.util.List;
  *
  * @param id from the inventory or from its disk
  * @param listeners those of the whole ensemble
+ * @param hasStarted whether it has ever run on the present system of its host
  */
-public record Member(Host host, int id, ZooKeeperSettings settings, ZooKeeperListeners listeners) {
+public record Member(
+    Host host,
+    int id,
+    ZooKeeperSettings settings,
+    ZooKeeperListeners listeners,
+    boolean hasStarted) {
 
   /** Timeout for a member's answer about itself. */
   private static final int SRVR_MILLIS = 2000;

@@ -264,4 +264,13 @@ class EncryptedEnsembleTest {
     assertThat(splitRun("kafka")).isEmpty();
     assertThat(splitRun("zookeeper")).hasSize(1);
   }
+
+  @Test
+  void aBlankHostHasNoCertificateAndSoDoesNotAsk() {
+    assertThat(Ensemble.of(cluster.planContext()).orElseThrow().queryHost()).isEqualTo("node1");
+    running("CERTIFICATE://10.77.0.11:9094", OWN_KEY, "sslQuorum=true");
+    cluster.reinstall("node1");
+
+    assertThat(Ensemble.of(cluster.planContext()).orElseThrow().queryHost()).isEqualTo("node2");
+  }
 }
