@@ -17,6 +17,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -156,6 +157,11 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
                   WorkloadPhases.apply(
                       planContext, NAME, host, manifests.subList(0, 1), List.of()));
               phases.add(release(planContext, host, settings, placement, manifests.get(1)));
+              // After the gates, the cluster has the keys. Before, both hosts could generate some.
+              List<Resource> tokens =
+                  List.of(tokens(settings, PulsarValues.of(settings, placement)));
+              AppliedManifests.futureFirst(planContext)
+                  .ifPresent(first -> phases.add(new Phase(NAME, "Tokens", Map.of(first, tokens))));
             });
     return phases;
   }
@@ -177,14 +183,9 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
     PulsarValues values = PulsarValues.of(settings, placement);
     List<Resource> resources = new ArrayList<>();
     placement.hosts().forEach(host -> resources.add(labels(host, settings)));
-    String tokens = KubernetesCluster.manifests() + "/" + TOKENS + ".yaml";
-    resources.add(
-        new PulsarTokens(
-            tokens,
-            settings.namespace(),
-            PulsarValues.RELEASE,
-            values.administrators().stream().map(Map.Entry::getValue).toList()));
-    resources.add(new KubernetesObjects(TOKENS, "", tokens));
+    PulsarTokens tokens = tokens(settings, values);
+    resources.add(tokens);
+    resources.add(new KubernetesObjects(TOKENS, "", tokens.path()));
     resources.add(WorkloadPhases.file(planContext, valuesFile));
     boolean isRepository = settings.source().startsWith("https:");
     resources.add(
@@ -201,6 +202,14 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
     PulsarPods pods = new PulsarPods(controlPlane.name(), settings.namespace());
     return WorkloadPhases.phase(
         planContext, NAME, "Release", controlPlane, resources, gates(pods, placement, values));
+  }
+
+  private static PulsarTokens tokens(PulsarSettings settings, PulsarValues values) {
+    return new PulsarTokens(
+        KubernetesCluster.manifests() + "/" + TOKENS + ".yaml",
+        settings.namespace(),
+        PulsarValues.RELEASE,
+        values.administrators().stream().map(Map.Entry::getValue).toList());
   }
 
   private static Resource labels(Host host, PulsarSettings settings) {

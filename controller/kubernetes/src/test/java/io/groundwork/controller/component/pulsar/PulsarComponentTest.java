@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.PulsarTokens;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.io.IOException;
@@ -101,5 +102,23 @@ class PulsarComponentTest {
     cluster.set("/components/pulsar/source", "/srv/pulsar-4.7.0.tgz");
     assertThat(release().chart()).isEqualTo("/srv/pulsar-4.7.0.tgz");
     assertThat(release().source()).isEmpty();
+  }
+
+  /** Before the gates, both control planes could generate keys at the same time. */
+  @Test
+  void aFirstControlPlaneThatJoinsGetsTheTokensAfterTheGates() {
+    cluster.set("/components/kubeadm/cluster", "{endpoint: '10.77.0.10:6443'}");
+    cluster.set(
+        "/hosts/cp2", "{address: 10.77.0.35, roles: [kubeadm], kubeadm: {node: control-plane}}");
+    cluster.facts("cp2").file("/etc/kubernetes/kubelet.conf", "");
+    Resource tokens = cluster.resource(PulsarTokens.class, "pulsar", "cp2");
+
+    List<Phase> phases = cluster.phases("pulsar");
+
+    assertThat(phases.get(phases.size() - 1).resourcesByHost())
+        .isEqualTo(Map.of("cp1", List.of(tokens)));
+    Phase release = phases.get(phases.size() - 2);
+    assertThat(release.gates()).anyMatch(gate -> gate.host() == null && !gate.writes());
+    assertThat(release.resourcesByHost().get("cp1")).isNotEmpty().doesNotContain(tokens);
   }
 }

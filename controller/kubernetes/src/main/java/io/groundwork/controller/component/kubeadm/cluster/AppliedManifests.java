@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The files of the applied manifests. The first control plane keeps them, and checks of later edits
@@ -20,12 +21,19 @@ import java.util.Map;
 public final class AppliedManifests {
   private AppliedManifests() {}
 
+  /** Returns the host that is the first once it has joined; empty if the first one stays. */
+  public static Optional<String> futureFirst(PlanContext planContext) {
+    String present = KubernetesCluster.of(planContext).orElseThrow().controlPlane().name();
+    return KubernetesCluster.of(planContext.inventory())
+        .map(cluster -> cluster.controlPlane().name())
+        .filter(future -> !future.equals(present) && planContext.facts().containsKey(future));
+  }
+
   /** Returns the phase with these files also on a host that is the first once it has joined. */
   public static Phase alsoOnFutureFirst(PlanContext planContext, Phase phase) {
-    String future =
-        KubernetesCluster.of(planContext.inventory()).orElseThrow().controlPlane().name();
+    String future = futureFirst(planContext).orElse(null);
     String present = KubernetesCluster.of(planContext).orElseThrow().controlPlane().name();
-    if (future.equals(present) || !planContext.facts().containsKey(future)) {
+    if (future == null) {
       return phase;
     }
     Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
