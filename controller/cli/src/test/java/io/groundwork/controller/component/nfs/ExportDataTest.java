@@ -9,12 +9,14 @@ import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,7 +82,13 @@ class ExportDataTest {
               .file(
                   InstalledHosts.EVIDENCE, new InstalledHosts(1, List.of(server)).file().content());
         });
-    assertThat(gone()).as("after a killed first install, or a reset with --limit").isEmpty();
+    assertThat(gone()).as("with the same machine id, but without its records").hasSize(1);
+    cluster
+        .facts("storage1")
+        .file(
+            ClusterRecord.EVIDENCE,
+            new ClusterRecord("lab", "10.77.0.13", Map.of()).file().content());
+    assertThat(gone()).as("after a killed first install").isEmpty();
 
     cluster.facts("storage1").machineId("new");
     assertThat(gone())

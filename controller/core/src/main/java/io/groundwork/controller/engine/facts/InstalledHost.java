@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * @param roles sorted
  * @param marks as in a {@link ClusterRecord}, and {@code COMPONENT.SETTING} for each of {@link
  *     InstalledValues#listedSettings}. A component with exports or volumes also has {@code
- *     COMPONENT.machine}, the id of the machine that got them
+ *     COMPONENT.machine}, the id of the machine that got them, or {@code former} once that system
+ *     is known to be gone
  */
 public record InstalledHost(
     String name, String address, List<String> roles, Map<String, List<String>> marks) {
@@ -92,6 +93,22 @@ public record InstalledHost(
   /** Returns the values of one kind, such as {@value ClusterRecord#DIRECTORIES}. */
   public List<String> values(String component, String kind) {
     return marks.getOrDefault(key(component, kind), List.of());
+  }
+
+  /** Checks whether it has exports or volumes. */
+  public boolean hasStorage() {
+    return marks.keySet().stream().anyMatch(InstalledHost::isMachine);
+  }
+
+  /** Returns the host after it has lost the system that got its exports and volumes. */
+  InstalledHost reinstalled() {
+    Map<String, List<String>> all = new TreeMap<>(marks);
+    all.replaceAll((key, values) -> isMachine(key) ? List.of("former") : values);
+    return withMarks(all);
+  }
+
+  private static boolean isMachine(String key) {
+    return key.endsWith("." + MACHINE);
   }
 
   /** Checks whether an export or a volume was installed before the machine got this system. */

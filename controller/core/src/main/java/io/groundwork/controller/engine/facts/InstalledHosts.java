@@ -5,10 +5,12 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.PropertiesFormat;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +83,9 @@ public record InstalledHosts(StoredFormat format, long serial, List<InstalledHos
 
   /**
    * Joins the copies of the hosts that were reached. The one with the highest serial counts, but
-   * each host knows itself best: {@code --limit} changes no copy on other hosts.
+   * each host knows itself best: {@code --limit} changes no copy on other hosts. A recorded host
+   * that has no records itself was reinstalled, even if it has the same machine id, as a virtual
+   * machine may.
    */
   public static InstalledHosts join(Inventory inventory, Map<String, Facts> facts) {
     Map<Host, InstalledHosts> copies = new TreeMap<>(Comparator.comparing(Host::name));
@@ -105,6 +109,14 @@ public record InstalledHosts(StoredFormat format, long serial, List<InstalledHos
                       newest.find(inventory, host).ifPresent(hosts::remove);
                       hosts.add(own);
                     }));
+    for (Host host : inventory.hosts().values()) {
+      Facts own = facts.get(host.name());
+      if (own != null && !own.files().containsKey(EVIDENCE) && ClusterRecord.of(own) == null) {
+        newest
+            .find(inventory, host)
+            .ifPresent(old -> Collections.replaceAll(hosts, old, old.reinstalled()));
+      }
+    }
     return new InstalledHosts(newest.serial, hosts);
   }
 

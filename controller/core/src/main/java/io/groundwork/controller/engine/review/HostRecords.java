@@ -107,6 +107,7 @@ final class HostRecords {
     InstalledHosts next = record;
     List<String> staying = new ArrayList<>(facts.keySet());
     staying.retainAll(context.changeableHosts());
+    boolean tellsAll = staying.containsAll(inventory.hosts().keySet());
     for (Host host : inventory.hosts().values()) {
       boolean isReached = facts.containsKey(host.name());
       if (!target.hosts().contains(host.name())
@@ -119,7 +120,17 @@ final class HostRecords {
       boolean stays = isReached && !rest.roles().isEmpty();
       next = next.with(inventory, host, stays ? rest : blank);
       if (!stays && staying.remove(host.name())) {
-        put(files, host.name(), new InstalledHosts(0, rest.isBlank() ? List.of() : List.of(rest)));
+        // Other copies still list its exports. Without one of its own, it would look reinstalled.
+        boolean contradicts =
+            !tellsAll
+                && record
+                    .find(inventory, host)
+                    .filter(old -> old.hasStorage() || old.isBlank())
+                    .isPresent();
+        put(
+            files,
+            host.name(),
+            new InstalledHosts(0, rest.isBlank() && !contradicts ? List.of() : List.of(rest)));
       }
     }
     advance(next);
