@@ -215,12 +215,17 @@ public record Service(String unit, List<String> inputs, String record, String ma
   }
 
   /**
-   * A service that does not run now. Whether it starts at boot is not changed. An error is reported
-   * if the service had to be killed, or failed while it stopped.
+   * A service that does not run now. Whether it starts at boot is not changed.
    *
    * @param unit for example kafka.service
+   * @param mayFail whether it is no error if the service had to be killed, or failed while it
+   *     stopped
    */
-  public record ServiceStopped(String unit) implements Resource {
+  public record ServiceStopped(String unit, boolean mayFail) implements Resource {
+
+    public ServiceStopped(String unit) {
+      this(unit, false);
+    }
 
     @Override
     public String id() {
@@ -239,7 +244,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
     public void apply(Node node, Drift drift) throws IOException {
       Systemctl.run(node, "stop", unit);
       UnitState state = node.unit(unit);
-      if (state.active().equals("failed")) {
+      if (!mayFail && state.active().equals("failed")) {
         throw new IOException(
             unit + " did not stop cleanly, its state is failed; check its journal");
       }

@@ -1,9 +1,11 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.facts.Preflight;
@@ -51,6 +53,8 @@ import picocli.CommandLine.Option;
       "  groundwork stop -i hosts.yaml --limit node2"
     })
 public final class StopCommand extends HostCommand {
+  private static final int SYSTEMD_MILLIS = 10_000;
+
   @Option(
       names = "--dry-run",
       description = "Show what would stop, and in which order. Changes nothing.")
@@ -178,8 +182,34 @@ public final class StopCommand extends HostCommand {
     context.note(null, part.phase().component(), text);
     if (dryRun) {
       order.forEach(host -> ClusterPlan.reportServices(context, part.phase(), host));
-    } else {
-      services.stop(part.phase().component(), List.of(first, last));
+      return;
+    }
+    // A client of Kafka has no data of its own, and ends with an error if it cannot connect.
+    boolean mayFail = services.component(part.phase()) instanceof KafkaClientComponent;
+    services.stop(part.phase().component(), first, mayFail);
+    services.stop(part.phase().component(), last, mayFail);
+    if (mayFail) {
+      order.forEach(host -> warnIfFailed(context, host, part.phase().component() + ".service"));
+    }
+    // A member that was down before cannot be asked about the others either.
+    services.awaitStopped(
+        part.phase(),
+        part.stopsEverywhere() ? part.phase().resourcesByHost().keySet() : part.stopping());
+  }
+
+  private static void warnIfFailed(RunContext context, String host, String unit) {
+    var state = context.sessionPool().ask(host, new NodeQuery.UnitWork(unit, SYSTEMD_MILLIS));
+    if (state.mapOrElse(seen -> seen.active().equals("failed"), true)) {
+      context.report(
+          Event.Finding.warning(
+              host,
+              "unclean-stop",
+              unit
+                  + (state.isAnswered()
+                      ? " did not stop cleanly"
+                      : " has stopped, but its result is unknown: " + state.why()),
+              "without its last offsets, it repeats some messages after its start",
+              "For the cause, run on the host: journalctl -u " + unit));
     }
   }
 }

@@ -239,6 +239,19 @@ class StopGatesTest {
     assertThat(zookeeper("node1")).isInstanceOf(Verdict.Pass.class);
   }
 
+  @Test
+  void onlyTheLastBrokersCountAsGoneWithoutAnAnswer() {
+    setUpHealthyCluster();
+    ClusteredComponent kafka = (ClusteredComponent) PlanContextBuilder.component("kafka");
+    Gate all = kafka.stoppedGates(cluster.planContext(), Set.copyOf(cluster.hosts())).get(0);
+    Gate one = kafka.stoppedGates(cluster.planContext(), Set.of("node1")).get(0);
+    NodeQueries silent = (host, query) -> new Answer.Failure("no answer in time", false);
+
+    assertThat(all.check(nodeQueries)).isInstanceOf(Verdict.NotYet.class);
+    assertThat(one.check(silent)).isInstanceOf(Verdict.NotYet.class);
+    assertThat(all.check(silent)).isInstanceOf(Verdict.Pass.class);
+  }
+
   private void setUpHealthyCluster() {
     for (int id = 0; id < 3; id++) {
       znodes.put("/kafka/brokers/ids/" + id, "{\"endpoints\":[\"PLAINTEXT://x:9092\"]}");

@@ -125,22 +125,21 @@ public final class ClusterServices {
         gateRunner.run(policy(phase).stepsBetweenRestarts(members.iterator().next()));
       }
       gateRunner.requireOpen(stopGates(phase, hosts));
-      stop(phase.component(), List.of(members));
+      stop(phase.component(), members, false);
+      awaitStopped(phase, members);
     }
   }
 
-  /**
-   * Stops the members of one service, group after group, and waits until the cluster has noticed.
-   */
-  public void stop(String component, List<? extends Collection<String>> groups) {
+  /** Stops members of one service at the same time; see {@link ServiceStopped#mayFail}. */
+  public void stop(String component, Collection<String> members, boolean mayFail) {
     Phase phase =
         phases.stream().filter(each -> each.component().equals(component)).findAny().orElseThrow();
-    Set<String> all = new TreeSet<>();
-    for (Collection<String> group : groups) {
-      apply(phase, group, "Stop", service -> new ServiceStopped(service.unit()));
-      all.addAll(group);
-    }
-    gateRunner.requireOpen(component(phase).stoppedGates(planContext, all));
+    apply(phase, members, "Stop", service -> new ServiceStopped(service.unit(), mayFail));
+  }
+
+  /** Waits until the cluster has noticed that these members have stopped. */
+  public void awaitStopped(Phase phase, Set<String> members) {
+    gateRunner.requireOpen(component(phase).stoppedGates(planContext, members));
   }
 
   /** Keeps the services from starting at the next boot, before the machine has been checked. */

@@ -8,7 +8,8 @@ import java.util.TreeSet;
 
 /**
  * Passes when these brokers are no longer registered. A broker that shuts down cleanly removes its
- * registration.
+ * registration. After the last broker, no other relies on that. So a ZooKeeper that cannot be
+ * asked, as with expired certificates, does not keep the cluster from stopping.
  *
  * @param ids of the brokers that were stopped
  */
@@ -29,7 +30,15 @@ public record BrokersDeregistered(Brokers brokers, Set<Integer> ids) implements 
   public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
 
     Set<Integer> left = new TreeSet<>(ids);
-    left.retainAll(brokers.registry(nodeQueries).endpoints().keySet());
+    try {
+      left.retainAll(brokers.registry(nodeQueries).endpoints().keySet());
+    } catch (UnreadableException e) {
+      if (brokers.all().stream().map(Broker::id).allMatch(ids::contains)) {
+        return new Verdict.Pass(
+            "all brokers have stopped; their registrations are unknown: " + e.verdict().why());
+      }
+      throw e;
+    }
     return left.isEmpty()
         ? new Verdict.Pass("none of " + new TreeSet<>(ids) + " is registered")
         : new Verdict.NotYet("still registered: " + left);

@@ -1,0 +1,77 @@
+package io.groundwork.controller.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.engine.FakeSession;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.fixture.FakeAnswers;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Stops real components that answer no query, as with expired certificates. */
+class StopCommandTest {
+  private static RunScenario running(PlanContextBuilder cluster) {
+    RunScenario scenario = new RunScenario(cluster);
+    for (FakeSession node : scenario.nodes.values()) {
+      for (String name : List.of("zookeeper", "kafka-controller", "kafka", "kafka-connect")) {
+        node.differs(new Service.ServiceStopped(name + ".service"), "running");
+      }
+      node.answers =
+          query ->
+              query instanceof NodeQuery.UnitWork
+                  ? FakeAnswers.stopped("failed", "failed", 1L)
+                  : new Answer.Failure("SSL handshake failed", false);
+    }
+    return scenario;
+  }
+
+  @Test
+  void zooKeeperStopsAlthoughItCannotBeAskedForTheBrokers() {
+    RunScenario scenario = running(PlanContextBuilder.threeNodes());
+
+    scenario.run(new StopCommand());
+
+    assertThat(scenario.journal.of("apply resting zookeeper")).hasSize(3);
+    assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void aBrokerThatWasDownAlreadyIsNotAskedForTheOthers() {
+    RunScenario scenario = running(PlanContextBuilder.kafka4());
+    scenario.nodes.get("node2").drift.remove("resting kafka.service");
+
+    scenario.run(new StopCommand());
+
+    assertThat(scenario.journal.of("apply resting kafka-controller")).hasSize(3);
+    assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void onlyAWorkerMayEndWithAnErrorWhichIsAWarning() {
+    RunScenario scenario =
+        running(
+            PlanContextBuilder.kafka4()
+                .set("/hosts/node1/roles", "[kafka, kafka-controller, kafka-connect]"));
+    List<Resource> applied = new CopyOnWriteArrayList<>();
+    scenario.nodes.get("node1").onApplied = applied::add;
+
+    scenario.run(new StopCommand());
+
+    assertThat(applied)
+        .containsExactly(
+            new Service.ServiceStopped("kafka-connect.service", true),
+            new Service.ServiceStopped("kafka.service"),
+            new Service.ServiceStopped("kafka-controller.service"));
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(Event.Finding::seen)
+        .containsExactly("kafka-connect.service did not stop cleanly");
+    assertThat(scenario.exit()).isZero();
+  }
+}
