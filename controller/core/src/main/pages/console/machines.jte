@@ -18,7 +18,7 @@
           <header>
             <h4>${machine.name()} <small>${machine.address()}</small></h4>
             @if(!machine.isReached())
-              <span class="badge bad">✕ cannot be reached</span>
+              <span class="badge bad">✕ ${page.hasDeadDisk(machine) ? "dead disk" : "cannot be reached"}</span>
             @elseif(machine.isTroubled())
               <span class="badge bad">✕ process away</span>
             @elseif(stop != null && stop.obstacle() == null)

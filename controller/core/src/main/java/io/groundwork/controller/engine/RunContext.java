@@ -51,7 +51,7 @@ public record RunContext(
    */
   public void continueWithoutHost(SessionException e) {
     reportHostLoss(e);
-    sessionPool.drop(e.host(), executor);
+    sessionPool.drop(e.host(), e, executor);
   }
 
   private void reportHostLoss(SessionException e) {

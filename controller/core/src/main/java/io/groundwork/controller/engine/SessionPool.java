@@ -149,13 +149,20 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
    * Closes the session of a host that the run continues without. Its loss does not stop the run
    * later.
    */
-  public void drop(String host, HostExecutor executor) {
+  public void drop(String host, SessionException cause, HostExecutor executor) {
     boolean unused = reportedHosts.add(host);
+    lost.put(host, cause);
     Session session = sessions.remove(host);
     if (session != null) {
       CompletableFuture<Void> end = executor.start(session::close);
       dropped.add(end);
     }
+  }
+
+  /** Checks whether the run lacks a host because of its disk, and not of its connection. */
+  public boolean hasDeadDisk(String host) {
+    SessionException cause = lost.get(host);
+    return cause != null && cause.what().equals(SessionException.DISK_ERRORS);
   }
 
   /** Closes the session of a host that reboots. {@link Preflight#reconnect} adds the next one. */

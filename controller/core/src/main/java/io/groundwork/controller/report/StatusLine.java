@@ -25,4 +25,7 @@ public record StatusLine(
         ? "Healthy" + (warnings == 0 ? "" : ", " + Format.count(warnings, "warning"))
         : "Needs attention: " + Format.count(errors, "problem");
   }
+
+  /** The subject for a host that answers, but cannot be read because of I/O errors. */
+  public static final String DEAD_DISK = "dead disk";
 }

@@ -125,7 +125,7 @@ final class AgentConnection implements AutoCloseable {
       if (why.contains("Input/output error")) {
         throw new SessionException(
             host,
-            "a disk returns errors",
+            SessionException.DISK_ERRORS,
             why,
             "Check the disk with dmesg on the host. For a broker's log directory, follow "
                 + Runbook.DISK.page()

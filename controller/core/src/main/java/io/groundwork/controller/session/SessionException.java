@@ -11,6 +11,9 @@ public class SessionException extends FailureException {
 
   public static final String SUDO_PASSWORD = "sudo password";
 
+  /** What has failed if the host answers, but gets I/O errors for the files that a run reads. */
+  public static final String DISK_ERRORS = "a disk returns errors";
+
   private static final long serialVersionUID = 1L;
   private final String host;
 

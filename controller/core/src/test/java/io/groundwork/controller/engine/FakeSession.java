@@ -53,6 +53,7 @@ public final class FakeSession implements Session {
   String lost = "";
   String lossOnObserve = "";
   public String unreachable = "";
+  public String diskError = "";
   public String lockedBy = "";
   public int lockRefusals = Integer.MAX_VALUE;
   String connectionError = "";
@@ -100,6 +101,9 @@ public final class FakeSession implements Session {
 
   @Override
   public Facts gatherFacts(List<String> evidence) {
+    if (!diskError.isEmpty()) {
+      throw new SessionException(name, SessionException.DISK_ERRORS, diskError, "Check the disk.");
+    }
     if (evidence.contains(Facts.DISK_CONTENTS)) {
       facts.file(Facts.DISK_CONTENTS, diskContents);
     }

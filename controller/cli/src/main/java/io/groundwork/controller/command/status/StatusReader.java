@@ -78,8 +78,17 @@ public final class StatusReader {
    */
   public List<StatusLine> memberLines(RunLogs runLogs) {
     String cluster = planContext.inventory().cluster();
-    List<StatusLine> lines =
-        new ArrayList<>(UnreachableHosts.lines(planContext.unreachable(), cluster, runLogs));
+    List<StatusLine> lines = new ArrayList<>();
+    List<String> away = new ArrayList<>();
+    for (String host : planContext.unreachable()) {
+      if (context.sessionPool().hasDeadDisk(host)) {
+        String text = "the host answers, but its services were not checked, and may still run";
+        lines.add(new StatusLine("hosts", host, StatusLine.DEAD_DISK, Level.ERROR, text));
+      } else {
+        away.add(host);
+      }
+    }
+    lines.addAll(UnreachableHosts.lines(away, cluster, runLogs));
     lines.addAll(services.lines());
     return lines;
   }

@@ -140,6 +140,19 @@ class StatusCommandTest {
     assertThat(scenario.exit()).isEqualTo(4);
   }
 
+  @Test
+  void aHostWithADeadDiskIsNotCalledAway() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    scenario.host("b", "keeper").diskError = "/data/2: Input/output error";
+
+    assertThat(status())
+        .filteredOn(line -> "b".equals(line.host()))
+        .extracting(line -> line.subject() + ": " + line.text())
+        .containsExactly(
+            "dead disk: the host answers, but its services were not checked, and may still run");
+    assertThat(scenario.exit()).isEqualTo(4);
+  }
+
   private void pastRun(int hoursAgo, String cluster, String command, String hosts)
       throws IOException {
     Instant began = Instant.now().minus(Duration.ofHours(hoursAgo));

@@ -160,7 +160,7 @@ final class GatherFacts {
       throw new RunAbortedException("locked");
     } catch (SessionException e) {
       runInputs.events().add(e.failure());
-      context.sessionPool().drop(name, context.executor());
+      context.sessionPool().drop(name, e, context.executor());
       return new HostResult(name, null);
     }
   }

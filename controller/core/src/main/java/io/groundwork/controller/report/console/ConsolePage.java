@@ -97,6 +97,14 @@ public final class ConsolePage {
     return problems;
   }
 
+  public boolean hasDeadDisk(MachineCard machine) {
+    return problems.stream()
+        .map(ProblemRow::line)
+        .anyMatch(
+            line ->
+                line.subject().equals(StatusLine.DEAD_DISK) && machine.name().equals(line.host()));
+  }
+
   /**
    * Returns the warnings that are only named at the top, so that the machines stay on the first
    * screen: several beside an error, of which they are usually consequences.

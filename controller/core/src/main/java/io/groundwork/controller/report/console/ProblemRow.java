@@ -36,10 +36,10 @@ public record ProblemRow(
             .filter(line -> line.level() != Level.PASS)
             .sorted(
                 Comparator.comparing(StatusLine::level)
-                    .thenComparing(line -> line.subject().equals(AWAY))
+                    .thenComparing(ProblemRow::isMissing)
                     .reversed())
             .toList();
-    boolean isMemberAway = lines.stream().anyMatch(line -> line.subject().equals(AWAY));
+    boolean isMemberAway = lines.stream().anyMatch(ProblemRow::isMissing);
     Set<String> named = new HashSet<>();
     Map<StatusLine, List<StatusLine>> consequences = new HashMap<>();
     List<StatusLine> causes = new ArrayList<>();
@@ -76,7 +76,7 @@ public record ProblemRow(
 
   private static @Nullable String command(
       StatusLine line, boolean isMemberAway, Set<String> startable) {
-    if (line.subject().equals(AWAY) && line.component().equals(HOSTS)) {
+    if (isMissing(line) && line.component().equals(HOSTS)) {
       return "check --limit " + line.host();
     }
     if (line.subject().equals(AWAY)) {
@@ -105,7 +105,11 @@ public record ProblemRow(
 
   /** Checks whether a line says that a machine, or this component's process on it, is away. */
   static boolean isAbsence(StatusLine line, String component) {
-    return line.subject().equals(AWAY)
+    return isMissing(line)
         && (line.component().equals(HOSTS) || line.component().equals(component));
+  }
+
+  private static boolean isMissing(StatusLine line) {
+    return line.subject().equals(AWAY) || line.subject().equals(StatusLine.DEAD_DISK);
   }
 }

@@ -241,7 +241,8 @@ class ConsolePageTest {
 
   @Test
   void aHostThatCannotBeReadForItsDiskLeadsToTheDisksRunbook() {
-    line("hosts", "node2", "away", Level.ERROR, "no recent run");
+    cluster.read(5).broker(1, Presence.UNKNOWN);
+    line("hosts", "node2", "dead disk", Level.ERROR, "the host answers");
     cluster.failures.add(
         new Event.Failed(
             "node2",
@@ -251,6 +252,7 @@ class ConsolePageTest {
             4));
 
     assertThat(cluster.page().runbooks()).containsExactly(Runbook.DISK);
+    assertThat(cluster.page().file()).contains("✕ dead disk").doesNotContain("cannot be reached");
   }
 
   @Test
