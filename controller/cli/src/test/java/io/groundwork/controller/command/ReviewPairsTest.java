@@ -20,6 +20,9 @@ import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.FormerSystem;
+import io.groundwork.controller.engine.review.HostProgress;
+import io.groundwork.controller.engine.review.ReinstallRecord;
 import io.groundwork.controller.engine.review.ReviewCheck;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
@@ -116,6 +119,7 @@ class ReviewPairsTest {
           after(() -> hosts.adopt(FOUND, FOUND, FOUND), "have not been taken over yet");
       case TAKEOVER_FINISHED ->
           after(() -> hosts.adopt(TAKEN_OVER, FOUND, FOUND), "have not been taken over yet");
+      case REINSTALL_PENDING -> after(this::interruptReinstall, "reinstall-pending");
       case FORMER_MEMBERS ->
           after(
               () -> {
@@ -174,6 +178,24 @@ class ReviewPairsTest {
               },
               "only under the recorded name");
     };
+  }
+
+  private void interruptReinstall() {
+    FormerSystem former =
+        new FormerSystem(
+            "run",
+            "id-of-a",
+            "disabled",
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Map.of());
+    HostProgress progress =
+        new HostProgress(HostProgress.State.INSTALLING, former, List.of(), null);
+    String text = new ReinstallRecord(1, 1, Map.of("a.test", progress), null).file().content();
+    hosts.run.nodes.values().forEach(node -> node.facts.file(ReinstallRecord.EVIDENCE, text));
   }
 
   private void addStage() {

@@ -56,7 +56,7 @@ public class FakeComponent implements Component, StorageProvider {
   final List<Gate> stoppedGates = new ArrayList<>();
   public final List<Finding> dependantFindings = new ArrayList<>();
   public final Map<String, String> revertBlockedBy = new LinkedHashMap<>();
-  @Nullable String changeBlockedBy = "all must take part";
+  public @Nullable String changeBlockedBy = "all must take part";
 
   public final List<TakeoverTarget> takeovers = new ArrayList<>();
   public @Nullable String changeSinceTakeover;

@@ -3,6 +3,8 @@ package io.groundwork.controller.command.reinstall;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.review.HostProgress;
+import io.groundwork.controller.engine.review.ReinstallRecord;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;

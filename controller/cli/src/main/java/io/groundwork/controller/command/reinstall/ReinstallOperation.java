@@ -2,7 +2,6 @@ package io.groundwork.controller.command.reinstall;
 
 import io.groundwork.controller.command.generate.GeneratedFiles;
 import io.groundwork.controller.command.reboot.RebootOrder;
-import io.groundwork.controller.command.reinstall.HostProgress.State;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.ClusterKeys;
 import io.groundwork.controller.component.security.KeyRetirement;
@@ -19,7 +18,10 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.HostProgress;
+import io.groundwork.controller.engine.review.HostProgress.State;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.ReinstallRecord;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
 import io.groundwork.inventory.Host;
@@ -51,6 +53,7 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     requireUnchanged(context, hosts, found);
     RecordCopies copies = new RecordCopies(context, found);
     if (away != null && options.dryRun()) {
+      ChangeReview unused = reviewReturn(context, hosts, away);
       context.note(
           away.name(),
           COMPONENT,
@@ -143,13 +146,18 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
           "no other machine may go before it is back",
           "Add it to --limit.");
     }
+    ChangeReview review = reviewReturn(context, others, away);
+    UserConsent.ask(
+        context, options.consent(), "The reinstall of " + away.name() + " will be finished first.");
+    return review.resume(() -> turn(context, copies, away, HostReinstall::resume)).planContext();
+  }
+
+  private static ChangeReview reviewReturn(RunContext context, PlanContext others, Host away) {
     ChangeReview review =
         new ChangeReview(context, ChangingCommand.REBUILD)
             .actingOn(new Target(Set.of(away.name()), context.selectedComponents(), false));
     review.require(others, all -> new IntendedChange.InCluster(all, false));
-    UserConsent.ask(
-        context, options.consent(), "The reinstall of " + away.name() + " will be finished first.");
-    return review.resume(() -> turn(context, copies, away, HostReinstall::resume)).planContext();
+    return review;
   }
 
   private PlanContext reinstall(

@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.RestoredUser;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.FailedTask;
+import io.groundwork.controller.engine.review.ReinstallRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -12,6 +12,8 @@ public enum ReviewCheck {
   TAKEOVER_BEGUN(Round.IDENTITY),
   /** No take-over has stopped halfway. */
   TAKEOVER_FINISHED(Round.IDENTITY),
+  /** No host that the run may change is between its old system and its new one. */
+  REINSTALL_PENDING(Round.HOSTS),
 
   /** The processes of a former installation can be taken over, and have not come back. */
   FORMER_MEMBERS(Round.HOSTS),

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.reinstall;
+package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.facts.Facts;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Map;
  * @param ownFiles files that the services read, and that only the operator can put back
  * @param memberIds by component
  */
-record FormerSystem(
+public record FormerSystem(
     String run,
     String machineId,
     String selinux,
@@ -27,15 +27,15 @@ record FormerSystem(
     List<String> ownFiles,
     Map<String, Integer> memberIds) {
 
-  record FormerMount(String uuid, String path, String options) {}
+  public record FormerMount(String uuid, String path, String options) {}
 
-  record FormerUser(String name, String group, String home, int uid, int gid) {}
+  public record FormerUser(String name, String group, String home, int uid, int gid) {}
 
   /**
    * Checks whether this system still runs. A virtual machine may get the same machine id again, but
    * a new system has no record before it was recognized.
    */
-  boolean matches(Facts facts) {
+  public boolean matches(Facts facts) {
     return facts.machineId().equals(machineId)
         && facts.files().containsKey(ReinstallRecord.EVIDENCE);
   }

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.reinstall;
+package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.facts.Facts;
 import java.util.List;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param formerKeys the fingerprints of the old system's host keys
  * @param hostKey the fingerprint of the new system's; null while it is unknown
  */
-record HostProgress(
+public record HostProgress(
     State state, @Nullable FormerSystem former, List<String> formerKeys, @Nullable String hostKey) {
-  static final HostProgress DUE = new HostProgress(State.WAITING, null, List.of(), null);
+  public static final HostProgress DUE = new HostProgress(State.WAITING, null, List.of(), null);
 
   /** The last thing that was begun for the host. */
-  enum State {
+  public enum State {
     /**
      * The old system serves. After a program that failed, the host keeps its former system on
      * record.
@@ -34,7 +34,7 @@ record HostProgress(
     DONE;
 
     /** Says how the host is left if the run ends here. */
-    String describe() {
+    public String describe() {
       return switch (this) {
         case WAITING -> "its old system is in service. The same command runs the program for it";
         case STOPPING ->
@@ -48,7 +48,7 @@ record HostProgress(
     }
   }
 
-  HostProgress at(State next) {
+  public HostProgress at(State next) {
     FormerSystem kept =
         switch (next) {
           case WAITING, STOPPING -> former == null ? null : former.inService();
@@ -58,15 +58,15 @@ record HostProgress(
     return new HostProgress(next, kept, formerKeys, hostKey);
   }
 
-  HostProgress withHostKey(@Nullable String fingerprint) {
+  public HostProgress withHostKey(@Nullable String fingerprint) {
     return new HostProgress(state, former, formerKeys, fingerprint);
   }
 
-  boolean hasNewSystem() {
+  public boolean hasNewSystem() {
     return state.compareTo(State.INSTALLING) > 0;
   }
 
-  FormerSystem formerSystem() {
+  public FormerSystem formerSystem() {
     return Objects.requireNonNull(former);
   }
 
@@ -76,7 +76,7 @@ record HostProgress(
    *
    * @param facts the host's; null if it does not answer
    */
-  boolean mayBeReplaced(@Nullable Facts facts) {
+  public boolean mayBeReplaced(@Nullable Facts facts) {
     return former != null
         && (state == State.INSTALLING || hasNewSystem() || facts == null || !former.matches(facts));
   }

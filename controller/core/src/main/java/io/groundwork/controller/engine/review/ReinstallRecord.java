@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.reinstall;
+package io.groundwork.controller.engine.review;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,8 +8,8 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.resource.File;
-import io.groundwork.controller.command.reinstall.HostProgress.State;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.review.HostProgress.State;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.util.Collection;
@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param hosts by address, which outlasts a new name
  * @param lockOut the digest of the inventory while only the lock-out of old keys is left; else null
  */
-record ReinstallRecord(
+public record ReinstallRecord(
     int format, long serial, Map<String, HostProgress> hosts, @Nullable String lockOut) {
-  static final String EVIDENCE = ReinstallQuery.RECORD + "#";
+  public static final String EVIDENCE = ReinstallQuery.RECORD + "#";
 
   private static final int FORMAT = 1;
   private static final String HEADER =
       "# Written by Groundwork: how far 'groundwork reinstall' has got on all hosts.\n";
 
   /** Returns the newest copy in the facts. Ends the run if one cannot be read. */
-  static ReinstallRecord newest(RunContext context, Map<String, Facts> facts) {
+  public static ReinstallRecord newest(RunContext context, Map<String, Facts> facts) {
     ReinstallRecord newest = new ReinstallRecord(FORMAT, 0, Map.of(), null);
     for (Map.Entry<String, Facts> each : facts.entrySet()) {
       Facts.FileFact file = each.getValue().files().get(EVIDENCE);
@@ -52,7 +52,13 @@ record ReinstallRecord(
     return newest;
   }
 
-  static ReinstallRecord parse(String text) throws IOException {
+  /** Checks whether a host's copy has any former system, without the time to parse it. */
+  static boolean hasFormerSystem(Facts facts) {
+    Facts.FileFact file = facts.files().get(EVIDENCE);
+    return file != null && file.content().contains("\"machineId\"");
+  }
+
+  public static ReinstallRecord parse(String text) throws IOException {
     JsonNode tree = Mapper.JSON.readTree(text.substring(text.indexOf('\n') + 1));
     StoredFormat format = StoredFormat.parse(tree.path("format").asText());
     if (format.isNewer()) {
@@ -61,32 +67,32 @@ record ReinstallRecord(
     return Mapper.JSON.treeToValue(tree, ReinstallRecord.class);
   }
 
-  File file() {
+  public File file() {
     String text = HEADER + Mapper.JSON.valueToTree(this).toPrettyString() + "\n";
     return new File(ReinstallQuery.RECORD, text, "root", "root", "0600", false);
   }
 
-  HostProgress of(Host host) {
+  public HostProgress of(Host host) {
     return hosts.getOrDefault(host.address(), HostProgress.DUE);
   }
 
-  boolean isDone(Host host) {
+  public boolean isDone(Host host) {
     return of(host).state() == State.DONE;
   }
 
   /** Checks whether a round has begun for one of these hosts, and has not ended. */
-  boolean isOpenFor(Collection<Host> selected) {
+  public boolean isOpenFor(Collection<Host> selected) {
     return lockOut != null
         || selected.stream().anyMatch(host -> hosts.containsKey(host.address()) && !isDone(host));
   }
 
-  ReinstallRecord with(Host host, HostProgress progress) {
+  public ReinstallRecord with(Host host, HostProgress progress) {
     Map<String, HostProgress> all = new TreeMap<>(hosts);
     all.put(host.address(), progress);
     return new ReinstallRecord(FORMAT, serial + 1, all, null);
   }
 
-  ReinstallRecord withLockOut(@Nullable String digest) {
+  public ReinstallRecord withLockOut(@Nullable String digest) {
     return new ReinstallRecord(FORMAT, serial + 1, hosts, digest);
   }
 
