@@ -59,7 +59,10 @@ final class Exploration {
         failedStarts.remove(world);
         while (steps.size() < STEPS && !operator.hasFailedOver() && hasTime.getAsBoolean()) {
           String previous = Coverage.lastKind(steps);
-          Step step = generator.next(steps, operator.inventories());
+          Step step =
+              steps.size() == STEPS - 1
+                  ? generator.farBack(operator.inventories())
+                  : generator.next(steps, operator.inventories());
           steps.add(step);
           takeAndCount(operator, step, world, previous, coverage);
         }

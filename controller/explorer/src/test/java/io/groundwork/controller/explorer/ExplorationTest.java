@@ -143,4 +143,17 @@ class ExplorationTest {
     assertThat(Sequence.readAll(Lab.sources().resolve("controller/explorer/sequences")).values())
         .allSatisfy(sequence -> assertThat(sequence.steps()).isNotEmpty());
   }
+
+  @Test
+  void theLastStepInstallsAnEarlyInventory() throws Exception {
+    InventoryVersion first = World.named("kafka-4").inventory();
+    InventoryVersion last = World.named("standby-tls").inventory();
+
+    Step step =
+        new StepGenerator(6, new Coverage(results))
+            .farBack(List.of(first, World.named("standby").inventory(), last));
+
+    assertThat(last.with(step.edits())).isEqualTo(first);
+    assertThat(step.run()).isEqualTo("install");
+  }
 }

@@ -41,8 +41,7 @@ final class StepGenerator {
   Step next(List<Step> before, List<InventoryVersion> inventories) {
     InventoryVersion present = inventories.get(inventories.size() - 1);
     List<StepKind> kinds = new ArrayList<>(StepKind.ALL);
-    kinds.add(
-        StepKind.of(GO_BACK, 12, inventories.stream().distinct().map(present::editsTo).toList()));
+    kinds.add(StepKind.of(GO_BACK, 12, inventories.stream().map(present::editsTo).toList()));
     kinds.add(StepKind.of(WRONG_VALUE, 3, wrongValues(present)));
     kinds.removeIf(kind -> kind.choices(present).isEmpty());
     StepKind kind = draw(kinds, Coverage.lastKind(before));
@@ -63,6 +62,13 @@ final class StepGenerator {
     // that.
     String number = String.valueOf(10 * (before.size() + 1));
     return Yaml.parse(step.replace("<host>", any(HOSTS)).replace("<number>", number), Step.class);
+  }
+
+  /** Returns an install of an early inventory, which takes back many edits at once. */
+  Step farBack(List<InventoryVersion> inventories) {
+    InventoryVersion present = inventories.get(inventories.size() - 1);
+    InventoryVersion early = any(inventories.subList(0, Math.max(1, inventories.size() / 6)));
+    return new Step(GO_BACK, present.editsTo(early), null, "install", Map.of());
   }
 
   /** A command may meet an edit that is not installed, preferably one of what it acts on. */
