@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Finds the classes that Kafka loads at its start because properties name them. */
 public final class PropertyClasses {
-  private static final Pattern CLASS =
-      Pattern.compile("[\\p{L}_$][\\p{L}\\d_$]*+(\\.[\\p{L}_$][\\p{L}\\d_$]*+)*+");
   private static final Pattern ONE_CLASS = Pattern.compile(".*\\.class(\\.name)?");
   private static final Set<String> LISTS =
       Set.of("metric.reporters", "kafka.metrics.reporters", "security.providers");
@@ -63,7 +61,8 @@ public final class PropertyClasses {
         .forEach(
             (name, value) -> {
               for (String item : items(value)) {
-                if (CLASS.matcher(item).matches() && isLoaded(name, item, properties)) {
+                // Only the broker can resolve the reference of a config provider.
+                if (!item.isEmpty() && !item.contains("${") && isLoaded(name, item, properties)) {
                   classes.putIfAbsent(item, name);
                 }
               }

@@ -149,4 +149,10 @@ class PluginsTest {
             findings);
     return findings.all().stream().map(Finding::level).toList();
   }
+
+  @Test
+  void aMistypedNameIsLookedForButNoReferenceOfAConfigProvider() {
+    assertThat(PropertyClasses.of(Map.of("metric.reporters", "a.A b.B,-1,${vault:reporter}")))
+        .containsOnlyKeys("a.A b.B", "-1");
+  }
 }
