@@ -1,7 +1,6 @@
-# Groundwork reaches a ZooKeeper that has only TLS 1.2, and --only does not cut the brokers off from it.
-world: zookeeper-tls
-check: STUCK
+# Groundwork reaches the ZooKeeper of Kafka's tarball, which has only TLS 1.2. The final recovery installs the edit.
+world: adopted-zookeeper
 steps:
-  - {kind: ZooKeeper settings, edits: {zookeeper/version: 3.8.4, zookeeper/archive: "<zookeeper:3.8.4>"}, run: install}
-  - {kind: encryption, edits: {security/encryption: none}, run: install --only zookeeper}
-  - {kind: encryption, edits: {security/encryption: none}, run: install --only kafka}
+  - kind: begin encryption
+    edits:
+      security: {encryption: required, authority: authority, users: {explorer: {administrator: true, password: password-of-the-explorer}}}
