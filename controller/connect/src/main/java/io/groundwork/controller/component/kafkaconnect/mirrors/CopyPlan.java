@@ -38,6 +38,7 @@ final class CopyPlan {
   private final List<String> otherCleanups = new ArrayList<>();
   private final List<String> cleanupLines = new ArrayList<>();
   private final List<String> statedTooLow = new ArrayList<>();
+  private final List<String> notInstalled = new ArrayList<>();
   private boolean mayDeleteMessages;
 
   /** Which existing copies get {@link CopyRules#headroom}. */
@@ -105,6 +106,9 @@ final class CopyPlan {
       throws IOException {
     Map<String, String> settings = rules.missingSettings(name, source, copy);
     mayDeleteMessages |= !settings.keySet().stream().allMatch(CopyRules::isLimit);
+    if (rules.lacksStatedRetention(name, source, copy)) {
+      notInstalled.add(name);
+    }
     var policy = new TopicReader.PolicyChange(copy.policy(), copy.with(settings).policy());
     if (settings.containsKey(TopicState.CLEANUP)
         && !ClusterTopics.reader(mirror.workers().brokers(), nodeQueries)
@@ -168,13 +172,17 @@ final class CopyPlan {
    * mirror, which a fail-over notices.
    */
   Level severity(Level ofLimits) {
-    return mayDeleteMessages ? Level.ERROR : ofLimits;
+    return mayDeleteMessages || !notInstalled.isEmpty() ? Level.ERROR : ofLimits;
   }
 
   /** Returns all that is wrong with existing copies. */
   List<Finding> findings(Level level) {
     List<String> changed =
-        changes.stream().filter(each -> !each.isNew()).map(TopicChange::name).toList();
+        Stream.concat(
+                changes.stream().filter(each -> !each.isNew()).map(TopicChange::name),
+                notInstalled.stream())
+            .distinct()
+            .toList();
     return Stream.concat(
             finding(
                 level,
@@ -196,7 +204,7 @@ final class CopyPlan {
                 "the source's cleanup would delete messages here, so the inventory must ask for it",
                 "Add to kafka.topics: "
                     + NameSample.of(cleanupLines)
-                    + ". Or state the present cleanup there, to keep it."),
+                    + ", and run 'groundwork install'. Or state the present cleanup there, to keep it."),
             finding(
                 level,
                 "copies with a lower limit than their source: ",

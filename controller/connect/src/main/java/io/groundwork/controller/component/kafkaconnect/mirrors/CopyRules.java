@@ -121,15 +121,7 @@ record CopyRules(KafkaSettings standby) {
    * messages.
    */
   Map<String, String> missingSettings(String name, TopicConfigs source, TopicConfigs copy) {
-    Map<String, String> settings = new TreeMap<>();
-    copy(
-        source,
-        retention(source).stream().filter(each -> copy.limit(each) < source.limit(each)),
-        settings);
-    if (source.policy().compacts() != copy.policy().compacts()
-        || source.policy().deletes() != copy.policy().deletes()) {
-      settings.put(TopicState.CLEANUP, source.policy().cleanup());
-    }
+    Map<String, String> settings = missingRetention(source, copy);
     Map<String, String> limits = headroom(name, source, copy);
     // A message is older when it is copied, so any limit of its age is too low.
     limits
@@ -141,6 +133,38 @@ record CopyRules(KafkaSettings standby) {
                     && !isStricter(each, source, copy));
     settings.putAll(limits);
     return unstated(name, settings);
+  }
+
+  /** Returns the values that a topic lacks to keep the same messages as another. */
+  private Map<String, String> missingRetention(TopicConfigs source, TopicConfigs copy) {
+    Map<String, String> settings = new TreeMap<>();
+    copy(
+        source,
+        retention(source).stream().filter(each -> copy.limit(each) < source.limit(each)),
+        settings);
+    if (hasOtherCleanup(source, copy)) {
+      settings.put(TopicState.CLEANUP, source.policy().cleanup());
+    }
+    return settings;
+  }
+
+  private static boolean hasOtherCleanup(TopicConfigs one, TopicConfigs other) {
+    return one.policy().compacts() != other.policy().compacts()
+        || one.policy().deletes() != other.policy().deletes();
+  }
+
+  /**
+   * Checks whether a copy may delete what both its source and the standby's inventory keep, because
+   * a stated value is not installed.
+   */
+  boolean lacksStatedRetention(String name, TopicConfigs source, TopicConfigs copy) {
+    TopicConfigs stated = copy.with(stated(name));
+    return missingRetention(source, copy).keySet().stream()
+        .anyMatch(
+            each ->
+                each.equals(TopicState.CLEANUP)
+                    ? hasOtherCleanup(stated, copy)
+                    : copy.limit(each) < stated.limit(each));
   }
 
   /** Checks whether a setting says which messages a topic accepts, and not which it keeps. */
@@ -201,12 +225,11 @@ record CopyRules(KafkaSettings standby) {
   }
 
   private boolean isStated(String name, String setting) {
+    return stated(name).containsKey(setting);
+  }
+
+  private Map<String, String> stated(String name) {
     TopicSettings listed = standby.topics().get(name);
-    return listed != null
-        && switch (setting) {
-          case TopicState.CLEANUP -> !listed.cleanup().isEmpty();
-          case TopicState.RETENTION -> listed.retention() != null;
-          default -> listed.properties().containsKey(setting);
-        };
+    return listed == null ? Map.of() : listed.configs();
   }
 }

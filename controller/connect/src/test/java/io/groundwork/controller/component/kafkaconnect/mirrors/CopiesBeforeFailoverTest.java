@@ -89,6 +89,25 @@ class CopiesBeforeFailoverTest implements NodeQueries {
     assertThat(objections()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "cleanup.policy, compact, {cleanup: compact}",
+    "retention.ms, -1, {retention: 30d}",
+    "retention.bytes, 9, {properties: {retention.bytes: 7}}"
+  })
+  void aStatedValueCountsOnlyOnceItIsInstalled(String setting, String value, String stated)
+      throws IOException {
+    source = COPY.with(Map.of(setting, value));
+    clusters.standby.set("/components/kafka/topics/orders", stated);
+    assertThat(objections()).containsExactly(Level.ERROR);
+  }
+
+  @Test
+  void aCopyMayKeepMoreThanTheInventoryStates() throws IOException {
+    clusters.standby.set("/components/kafka/topics/orders", "{retention: 30min}");
+    assertThat(objections()).isEmpty();
+  }
+
   @Test
   void aFailoverThatHasBegunCanBeCompleted() throws IOException {
     clusters.stored = clusters.stored.with(new Failover(Failover.Kind.PLANNED, 0, false));

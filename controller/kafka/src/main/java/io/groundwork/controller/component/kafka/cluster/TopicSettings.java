@@ -1,11 +1,14 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.query.TopicState;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Setting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +57,31 @@ public record TopicSettings(
   public enum Cleanup {
     COMPACT,
     DELETE
+  }
+
+  /** Returns the stated values under Kafka's names. */
+  public Map<String, String> configs() {
+    Map<String, String> values = new TreeMap<>();
+    properties.forEach((key, value) -> values.put(key, value.strip()));
+    if (minInSync != null) {
+      values.put(TopicState.MIN_IN_SYNC, minInSync.toString());
+    }
+    if (retention != null) {
+      values.put(TopicState.RETENTION, Long.toString(retention.millis()));
+    }
+    if (!cleanup.isEmpty()) {
+      values.put(TopicState.CLEANUP, cleanupPolicy());
+    }
+    return values;
+  }
+
+  /** Returns the value of cleanup.policy. */
+  public String cleanupPolicy() {
+    return cleanup.stream()
+        .distinct()
+        .sorted()
+        .map(each -> each.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(","));
   }
 
   /** Returns the topics of the inventory by name, with those that its components need. */

@@ -10,13 +10,10 @@ import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.inventory.Inventory;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,22 +54,8 @@ record ListedTopic(String name, TopicSettings settings, UsedAcceptances used) {
         Arrays.stream(RiskyValue.values())
             .filter(setting -> numbers(setting).anyMatch(number -> !isUsed(setting, number)))
             .toList();
-    return new WantedTopic(name, settings.partitions(), settings.replicas(), values(), accepted);
-  }
-
-  private Map<String, String> values() {
-    Map<String, String> values = new TreeMap<>();
-    settings.properties().forEach((key, value) -> values.put(key, value.strip()));
-    if (settings.minInSync() != null) {
-      values.put(TopicState.MIN_IN_SYNC, settings.minInSync().toString());
-    }
-    if (settings.retention() != null) {
-      values.put(TopicState.RETENTION, Long.toString(settings.retention().millis()));
-    }
-    if (!settings.cleanup().isEmpty()) {
-      values.put(TopicState.CLEANUP, cleanup(","));
-    }
-    return values;
+    return new WantedTopic(
+        name, settings.partitions(), settings.replicas(), settings.configs(), accepted);
   }
 
   /** Returns the entries of accept that give up messages for a present value. */
@@ -94,7 +77,7 @@ record ListedTopic(String name, TopicSettings settings, UsedAcceptances used) {
 
   private Acceptance entry(RiskyValue setting, int number) {
     String key = Objects.requireNonNull(DELETING.get(setting));
-    return new Acceptance(name, key, Objects.requireNonNull(values().get(key)), number);
+    return new Acceptance(name, key, Objects.requireNonNull(settings.configs().get(key)), number);
   }
 
   private boolean isUsed(RiskyValue setting, int number) {
@@ -116,21 +99,14 @@ record ListedTopic(String name, TopicSettings settings, UsedAcceptances used) {
     return acceptance(setting) + (number == 1 ? "" : "/" + number);
   }
 
-  private String cleanup(String separator) {
-    return settings.cleanup().stream()
-        .distinct()
-        .sorted()
-        .map(each -> each.name().toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining(separator));
-  }
-
   /** Returns the entry of accept for a setting's present value; null if it is not set. */
   @Nullable String acceptance(RiskyValue setting) {
     Object value =
         switch (setting) {
           case RETENTION -> settings.retention();
           case RETENTION_BYTES -> settings.properties().get(TopicState.RETENTION_BYTES);
-          case CLEANUP -> settings.cleanup().isEmpty() ? null : cleanup("+");
+          case CLEANUP ->
+              settings.cleanup().isEmpty() ? null : settings.cleanupPolicy().replace(',', '+');
           case PARTITIONS -> settings.partitions();
         };
     return value == null ? null : setting.word() + "/" + value.toString().strip();
