@@ -71,9 +71,10 @@ class UnusedSecretsTest {
   }
 
   @Test
-  void itAlsoGoesInARunThatStartsTheWorkers() {
+  void itStaysWhileNoWorkerCanSayWhichConnectorsReferToIt() {
+    cluster.runs("unlisted", withReference);
     List.of("c1", "c2").forEach(host -> cluster.hosts.facts(host).withoutListeners());
-    assertThat(deletingHosts()).containsExactly("c1", "c2");
+    assertThat(deletingHosts()).isEmpty();
   }
 
   @Test

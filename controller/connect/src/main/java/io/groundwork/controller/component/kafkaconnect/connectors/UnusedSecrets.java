@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
-import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeQueries;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Deletes the files of the listed connectors that no longer have a secret. */
 public record UnusedSecrets(Connectors connectors) {
@@ -25,7 +23,11 @@ public record UnusedSecrets(Connectors connectors) {
     if (withFile.isEmpty()) {
       return List.of();
     }
-    Optional<ClusterConnectors> cluster = ClusterConnectors.ifAnswering(workers, nodeQueries);
+    ClusterConnectors cluster = ClusterConnectors.ifAnswering(workers, nodeQueries).orElse(null);
+    if (cluster == null) {
+      // An unlisted connector may refer to the file.
+      return List.of();
+    }
     // Every worker is named, so a --limit without the one that changes the connectors drops the
     // phase.
     Map<String, List<Resource>> files = new LinkedHashMap<>();
@@ -43,15 +45,11 @@ public record UnusedSecrets(Connectors connectors) {
   }
 
   /** Unlisted connectors keep their settings, and so does a mirror that has failed over. */
-  private boolean staysInUse(String name, Optional<ClusterConnectors> cluster) {
-    if (cluster.isEmpty() && MirrorSelection.ofConnector(name).isPresent()) {
-      return true;
-    }
+  private boolean staysInUse(String name, ClusterConnectors cluster) {
     Map<String, Map<String, String>> after = new HashMap<>();
     connectors.all().forEach(each -> after.put(each.wanted().name(), each.stored()));
     cluster
-        .map(ClusterConnectors::byName)
-        .orElse(Map.of())
+        .byName()
         .forEach(
             (other, state) -> {
               if (state.isRetired() || !after.containsKey(other)) {
