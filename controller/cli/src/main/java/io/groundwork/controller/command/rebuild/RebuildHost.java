@@ -104,6 +104,9 @@ final class RebuildHost {
       if (!options.dryRun()) {
         review.confirm(options.consent());
         new KeyRetirement(new StageControl(context)).lockOut(planContext);
+        if (!isInRound) {
+          new LiveCheckRunner(context).reportFailedTasks(planContext);
+        }
       }
       return;
     }

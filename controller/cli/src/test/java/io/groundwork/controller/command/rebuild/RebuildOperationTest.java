@@ -80,9 +80,13 @@ class RebuildOperationTest {
     scenario.nodes.get(host).differs(KEEPER, "running");
   }
 
-  @Test
-  void aFailedTaskIsAnErrorAfterTheRebuild() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailedTaskIsAnErrorAfterTheRebuild(boolean isRepeated) {
     scenario.components.get("keeper").liveChecks = new FailedTask();
+    if (isRepeated) {
+      scenario.nodes.get("c").drift.clear();
+    }
 
     run(NEW);
 
