@@ -3,9 +3,6 @@ package io.groundwork.controller.command;
 import static io.groundwork.controller.command.ReviewScenario.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.data.DataDirectory;
-import io.groundwork.agent.data.DataEvidence;
-import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
@@ -25,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,28 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts' record of each other: who writes it, and what it allows during an outage. */
 @Timeout(30)
-class InstalledHostsTest {
-  private final ReviewScenario hosts = new ReviewScenario();
-
-  @BeforeEach
-  void keepWhatIsWritten() {
-    for (FakeSession node : hosts.run.nodes.values()) {
-      node.onApplied =
-          node.onApplied.andThen(
-              resource -> {
-                if (resource instanceof File file && file.path().equals(InstalledHosts.PATH)) {
-                  node.facts.file(InstalledHosts.EVIDENCE, file.content());
-                } else if (resource.id().equals("no file " + InstalledHosts.PATH)) {
-                  node.facts.wipe(InstalledHosts.EVIDENCE);
-                }
-              });
-    }
-  }
-
-  private InstalledHosts copy(String host) {
-    return InstalledHosts.of(hosts.node(host).facts.build());
-  }
-
+class InstalledHostsTest extends HostRecordScenario {
   private List<String> names(String host) {
     return copy(host).hosts().stream().map(InstalledHost::name).toList();
   }
@@ -104,57 +79,6 @@ class InstalledHostsTest {
     hosts.run(ChangingCommand.INSTALL);
 
     assertThat(names("b")).containsExactly("a", "b", "c");
-  }
-
-  private void installExportsAndLoseThatOfA() {
-    hosts.keeper.dataKind = DataDirectory.Kind.EXPORT;
-    hosts.run(ChangingCommand.INSTALL);
-    DirectoryState missing =
-        new DirectoryState(
-            new DirectoryState.FileSystemId("/", "ext4", null), DirectoryState.Content.MISSING, 0);
-    hosts.node("a").facts.file(DataEvidence.directory(DATA), missing.text());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aLostExportIsNoticedOnANewSystemWithTheOldMachineId(boolean isPartlyInstalled) {
-    installExportsAndLoseThatOfA();
-    hosts.node("a").facts.wipe("/var/lib/groundwork");
-    if (isPartlyInstalled) {
-      hosts.run.only = List.of("runtime");
-      hosts.run(ChangingCommand.INSTALL);
-      hosts.run.only = List.of();
-    }
-
-    hosts.run(ChangingCommand.INSTALL);
-
-    assertThat(hosts.errors())
-        .singleElement()
-        .asString()
-        .contains("before it was reinstalled", "--lose a:" + DATA);
-  }
-
-  @Test
-  void anExportThatALimitedResetHasDeletedIsNotMissed() {
-    Stream.of(hosts.keeper, hosts.run.components.get("broker"))
-        .forEach(
-            each ->
-                each.phases.replaceAll(
-                    phase -> phase.with(Map.of("a", phase.resourcesByHost().get("a")))));
-    Stream.of("b", "c")
-        .forEach(host -> hosts.run.edits.put("/hosts/" + host + "/roles", "[runtime]"));
-    installExportsAndLoseThatOfA();
-    hosts.deletesData = true;
-    hosts.run.limit = List.of("a");
-    hosts.run(ChangingCommand.RESET);
-    hosts.run(ChangingCommand.RESET);
-    hosts.run.limit = List.of();
-    assertThat(copy("a").hosts()).containsExactly(InstalledHost.blank("a", "a.test"));
-
-    hosts.run(ChangingCommand.INSTALL);
-
-    assertThat(hosts.errors()).isEmpty();
-    assertThat(copy("a")).isEqualTo(copy("b"));
   }
 
   @Test

@@ -45,6 +45,22 @@ final class HostRecords {
   }
 
   /**
+   * Returns the files that tell reinstalled hosts what their former system had, by host. Once such
+   * a host has any other record, it no longer looks reinstalled.
+   */
+  Map<String, Resource> reinstalled(ClusterPlan plan) {
+    Map<String, Resource> files = new TreeMap<>();
+    for (Host host : inventory.hosts().values()) {
+      if (plan.itemsByHost().containsKey(host.name())
+          && copies.get(host.name()) == null
+          && record.find(inventory, host).filter(InstalledHost::hasStorage).isPresent()) {
+        put(files, host.name(), record);
+      }
+    }
+    return files;
+  }
+
+  /**
    * Returns the files that record a plan before it is applied, by host.
    *
    * @param target stays as it is recorded until its removal is complete

@@ -27,6 +27,7 @@ record RunRecords(
           new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
       further.add(history.records(change.plan()));
       further.add(data.begin(change.plan(), review));
+      cluster.apply(List.of(hosts.reinstalled(change.plan())));
       cluster.write(change.plan(), further);
       // A host that the others list before it has any record would look reinstalled.
       cluster.apply(List.of(hosts.installing(change.plan(), target)));

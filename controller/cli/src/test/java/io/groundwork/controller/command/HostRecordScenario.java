@@ -1,0 +1,34 @@
+package io.groundwork.controller.command;
+
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
+import io.groundwork.controller.engine.FakeSession;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Simulated hosts that keep their record of each other between runs. */
+abstract class HostRecordScenario {
+  final ReviewScenario hosts = new ReviewScenario();
+
+  @BeforeEach
+  void keepWhatIsWritten() {
+    for (FakeSession node : hosts.run.nodes.values()) {
+      node.onApplied =
+          node.onApplied.andThen(
+              resource -> {
+                if (resource instanceof File file && file.path().equals(InstalledHosts.PATH)) {
+                  node.facts.file(InstalledHosts.EVIDENCE, file.content());
+                } else if (resource instanceof File file
+                    && file.path().equals(ClusterRecord.PATH)) {
+                  node.facts.file(ClusterRecord.EVIDENCE, file.content());
+                } else if (resource.id().equals("no file " + InstalledHosts.PATH)) {
+                  node.facts.wipe(InstalledHosts.EVIDENCE);
+                }
+              });
+    }
+  }
+
+  InstalledHosts copy(String host) {
+    return InstalledHosts.of(hosts.node(host).facts.build());
+  }
+}
