@@ -98,6 +98,15 @@ class OwnedTopicsTest {
   }
 
   @Test
+  void aConnectorOwnsItsTopicUntilAnEditOfItIsInstalled() {
+    cluster.hosts.set(CONNECTORS + "/shop", HISTORY.replace("topic: history", "topic: older"));
+    assertThat(remove("history")).contains("the connector shop keeps its schema history");
+
+    cluster.install();
+    assertThat(remove("history")).isEmpty();
+  }
+
+  @Test
   void aRecordCountsWithoutItsConnectors() {
     drop("lines");
     cluster.stored.clear();

@@ -123,6 +123,11 @@ record ConnectOwnership(PlanContext planContext) {
     Map<String, ConnectorState> stored =
         new InstalledConnectors(planContext, brokers).read(nodeQueries);
     List<KafkaOwnership> all = new ArrayList<>(List.of(with(stored)));
+    for (ConnectorUsage each : ConnectorUsage.of(stored, inventory())) {
+      // Until an install, a listed connector uses the topics of its stored settings.
+      List<Topic> used = each.owned(connector(each.name())).topics();
+      all.add(new KafkaOwnership(used, List.of(), List.of(), List.of()));
+    }
     boolean hasWorkers =
         isOnHosts() || !UnlistedWorkers.read(brokers, List.of(), nodeQueries).isEmpty();
     if (hasWorkers) {

@@ -58,7 +58,8 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
 
   /** Returns the gate before connectors change. The workers run by then, so one can be removed. */
   Optional<Phase> beforeConnectors() {
-    return hasRun() && !wanted.isEmpty()
+    // The workers of an existing cluster may all be on new hosts.
+    return (hasRun() || !workers.brokers().isNew(planContext)) && !wanted.isEmpty()
         ? Optional.of(new BeforeConnectors(this).phase())
         : Optional.empty();
   }
@@ -129,13 +130,11 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
       Map<String, ConnectorState> stored = guard.read(nodeQueries);
       List<Finding> found = new ArrayList<>(guard.ofConnectors(stored));
       guard.wanted().forEach(each -> each.resumption(stored).ifPresent(found::add));
-      if (guard.workers().running().isEmpty()) {
-        Findings ofMirrors = new Findings();
-        for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
-          new MirrorEdits(mirror, nodeQueries, ofMirrors).checkAfterStart(stored);
-        }
-        found.addAll(ofMirrors.all());
+      Findings ofMirrors = new Findings();
+      for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
+        new MirrorEdits(mirror, nodeQueries, ofMirrors).checkAfterStart(stored);
       }
+      found.addAll(ofMirrors.all());
       return found;
     }
   }

@@ -201,9 +201,25 @@ class ConnectorOverlapTest {
   }
 
   @Test
-  void afterAStopAMirrorThatHasFailedOverGetsNoNewConnector() {
+  void aMirrorWhoseGroupsWereEmptiedStillCopiesThem() {
+    cluster.mirror("topics: [orders], groups: [readers]");
+    cluster.install().mirror("topics: [orders], groups: []");
+    assertThat(cluster.reviewConnectors())
+        .anyMatch(each -> each.contains("still copies consumer offsets"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stopped", "running", "on new hosts"})
+  void aMirrorThatHasFailedOverGetsNoNewConnector(String workers) {
     cluster.mirror("topics: [orders]");
-    cluster.install().stop();
+    cluster.install();
+    if (workers.equals("stopped")) {
+      cluster.stop();
+    } else if (workers.equals("on new hosts")) {
+      cluster.stopWorkers();
+      hosts.reinstall("c1");
+      hosts.reinstall("c2");
+    }
     cluster.mirrors.replaceAll(
         (name, each) ->
             each.with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 1, true)));

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, before anything is planned, that both clusters of a mirror can follow the inventory. */
@@ -34,11 +35,12 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
         ClusterTopics.canBeRead(mirror.workers().brokers()) ? readTarget() : null;
     MirrorRecord stored = target == null ? null : target.mirrors().get(mirror.name());
     if (stored != null && stored.failover() != null) {
-      presentConnectors().ifPresent(this::checkStillStopped);
+      presentConnectors().ifPresent(present -> checkStillStopped(stored, present));
       return;
     }
-    if (stored != null) {
-      checkUnfinishedRemoval();
+    if (target != null && presentConnectors().filter(this::isRetired).isPresent()) {
+      reportUnfinishedRemoval();
+      return;
     }
     QueryResult<MirrorAnswer.Source> answer = mirror.readSource(nodeQueries);
     MirrorAnswer.Source source = answer.optional().orElse(null);
@@ -72,8 +74,8 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     MirrorRecord stored = target.mirrors().get(mirror.name());
     ConnectorState messages = present.get(mirror.selection().messagesConnector());
     if (stored != null && stored.failover() != null) {
-      checkStillStopped(present);
-    } else if (stored != null && isRetired(present)) {
+      checkStillStopped(stored, present);
+    } else if (isRetired(present)) {
       reportUnfinishedRemoval();
     } else if (stored != null && messages != null) {
       checkSelectedAgain(stored, MirrorConnector.of(messages.settings()));
@@ -94,8 +96,10 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
   }
 
   private boolean isRetired(Map<String, ConnectorState> present) {
-    ConnectorState messages = present.get(mirror.selection().messagesConnector());
-    return messages != null && messages.isRetired();
+    MirrorSelection selection = mirror.selection();
+    return Stream.of(selection.messagesConnector(), selection.groupsConnector())
+        .flatMap(name -> Stream.ofNullable(present.get(name)))
+        .anyMatch(ConnectorState::isRetired);
   }
 
   private void reportUnfinishedRemoval() {
@@ -189,10 +193,14 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
         new Finding(null, CHECK, isNeeded ? Level.ERROR : Level.WARNING, seen, why, next, false));
   }
 
-  /** Its connectors carry the mark that keeps them stopped; a new one would not have it. */
-  private void checkStillStopped(Map<String, ConnectorState> present) {
+  /**
+   * Its connectors carry the mark that keeps them stopped. A new one would not have it, and neither
+   * has one whose fail-over was interrupted.
+   */
+  private void checkStillStopped(MirrorRecord stored, Map<String, ConnectorState> present) {
     MirrorSelection selection = mirror.selection();
-    if (!present.containsKey(selection.messagesConnector())
+    ConnectorState messages = present.get(selection.messagesConnector());
+    if (messages == null
         || (!selection.groups().all().isEmpty()
             && !present.containsKey(selection.groupsConnector()))) {
       error(
@@ -201,7 +209,20 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
           "Delete the mirror from the inventory, and run 'groundwork remove --mirror "
               + mirror.name()
               + "'.");
+    } else if (!messages.isRetired()
+        && copiesMore(stored, MirrorConnector.of(messages.settings()))) {
+      error(
+          "its fail-over is not complete, and the inventory changes what it copies",
+          "it still runs, and could mix other messages into this cluster's topics",
+          "Take that edit back, and run 'groundwork failover " + mirror.name() + "' again.");
     }
+  }
+
+  private boolean copiesMore(MirrorRecord stored, MirrorConnector connector) {
+    MirrorSelection selection = mirror.selection();
+    return !selection.topicsBeyond(connector.over(selection)).isEmpty()
+        || !selection.prefix().equals(stored.prefix())
+        || !stored.origin().isAt(mirror.route().source().servers());
   }
 
   /** On the way back, the block of the first fail-over would deny the mirror, too. */

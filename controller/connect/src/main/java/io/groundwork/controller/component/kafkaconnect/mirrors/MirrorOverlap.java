@@ -32,6 +32,15 @@ public record MirrorOverlap(ListedMirror mirror, Map<String, ConnectorState> sto
       return List.of();
     }
     List<Finding> found = new ArrayList<>();
+    if (selection.groups().all().isEmpty() && stored.containsKey(selection.groupsConnector())) {
+      found.add(
+          Finding.warning(
+              null,
+              CHECK,
+              mirror + " still copies consumer offsets, although groups is empty",
+              "install leaves the connector " + selection.groupsConnector() + " as it is",
+              "To copy none, list only a group that does not exist, as in groups: [none]."));
+    }
     for (Group group : owned.groups()) {
       if (selection.hasGroup(group.name())
           && selection.writesAny(group.topics())

@@ -225,6 +225,34 @@ class MirrorReadinessTest {
     assertThat(readiness()).doesNotContain(seen);
   }
 
+  @ParameterizedTest
+  @CsvSource({MirrorClusters.MESSAGES, MirrorClusters.GROUPS})
+  void aRemovalThatHasDeletedTheRecordIsStillUnfinished(String connector) {
+    clusters.stored = null;
+    clusters.workers.present.clear();
+    clusters.workers.runs(connector, Map.of("topics", "orders", ConnectorState.RETIRED, "true"));
+    assertThat(edits())
+        .containsExactly("ERROR mirror prod: an unfinished removal has stopped it for good");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"topics | [orders, local]", "names | prefixed", "from | {brokers: 'other:9092'}"})
+  void anInterruptedFailoverAllowsOnlyAnInstallThatCopiesTheSame(String setting, String value) {
+    clusters.stored =
+        clusters.stored.with(
+            new MirrorRecord.Failover(MirrorRecord.Failover.Kind.PLANNED, 0, false));
+    assertThat(edits()).isEmpty();
+
+    clusters.standby.set(MirrorClusters.PROD + "/" + setting, value);
+
+    assertThat(edits())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR mirror prod: its fail-over is not complete");
+  }
+
   private List<String> readiness() {
     Findings findings = new Findings();
     PlanContextBuilder.component(Worker.NAME)
