@@ -2,7 +2,7 @@ package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
@@ -27,7 +27,7 @@ record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway) implements
         plan.phaseList().phases().stream()
             .anyMatch(
                 each -> each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
-    return isBroker ? Credentials.refuseUnlistedCertificates(plan.planContext()) : List.of();
+    return isBroker ? PendingUsers.refuseUnlisted(plan.planContext()) : List.of();
   }
 
   /** Checks whether these components have services on the host, and all of them run. */

@@ -6,7 +6,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.Credentials;
+import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.ClusterServices;
@@ -86,7 +86,7 @@ record ReinstallRound(
               "Run groundwork start first."));
     }
     if (hosts().stream().anyMatch(host -> host.has(Broker.NAME))) {
-      findings.addAll(Credentials.refuseUnlistedCertificates(all));
+      findings.addAll(PendingUsers.refuseUnlisted(all));
     }
     surveys.forEach(survey -> findings.addAll(new SurveyChecks(context, all, survey).all()));
     return findings;

@@ -5,8 +5,8 @@ import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
-import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.HostKeyRetirement;
+import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -158,7 +158,7 @@ public final class RemoveOperation implements Operation {
       implements IntendedChange {
     @Override
     public List<Finding> ownFindings() {
-      return Credentials.refuseUnlistedCertificates(plan.planContext());
+      return PendingUsers.refuseUnlisted(plan.planContext());
     }
   }
 

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.fixture.RecordingRun;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
@@ -213,7 +214,9 @@ class RetiredCredentialsTest {
     cluster.install();
     Map<String, String> passwords = Map.copyOf(cluster.kafka);
     cluster.hosts.remove(ANN).set(APP + "/renewal", "2");
-    assertThat(cluster.install(each -> each.component().equals("kafka-connect"))).isEmpty();
+    assertThat(cluster.install(each -> each.component().equals("kafka-connect")))
+        .extracting(Finding::level)
+        .containsExactly(Level.WARNING);
 
     cluster.hosts.set(APP + "/renewal", "1");
 
@@ -503,14 +506,14 @@ class RetiredCredentialsTest {
   @Test
   void removeAndRebuildRefuseAFileThatLacksAUserWithACertificate() {
     cluster.install();
-    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext())).isEmpty();
+    assertThat(PendingUsers.refuseUnlisted(cluster.hosts.planContext())).isEmpty();
 
     cluster.hosts.set(SECURITY + "/users", "{ann: {}}");
-    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext()))
+    assertThat(PendingUsers.refuseUnlisted(cluster.hosts.planContext()))
         .singleElement()
         .satisfies(each -> assertThat(each.action()).contains("Restore security.users.app"));
 
     cluster.install();
-    assertThat(Credentials.refuseUnlistedCertificates(cluster.hosts.planContext())).isEmpty();
+    assertThat(PendingUsers.refuseUnlisted(cluster.hosts.planContext())).isEmpty();
   }
 }

@@ -31,6 +31,10 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
   private static final Pattern LINE =
       Pattern.compile("User (.+), renewal ([0-9]{1,9}), valid until .*");
 
+  /** Also matches the lines of a user that was deleted before. */
+  private static final Pattern ANY_LINE =
+      Pattern.compile("User (.+), renewal (.+), valid until .*");
+
   /** Years before and after this one whose certificates are valid until the hosts' expire. */
   private static final int YEARS = 2;
 
@@ -43,6 +47,10 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
   private static final int BYTES_AROUND_NAME = 15;
 
   static AcceptedUsers of(PlanContext planContext, Authorities authorities) {
+    return new AcceptedUsers(renewals(planContext), authorities.all());
+  }
+
+  private static Map<String, AccountRenewal> renewals(PlanContext planContext) {
     Credentials credentials = Credentials.of(planContext);
     Map<String, AccountRenewal> renewals = new TreeMap<>();
     Credentials.users(planContext.inventory()).entrySet().stream()
@@ -50,7 +58,7 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
         .forEach(
             user ->
                 renewals.put(user.getKey(), credentials.numbers(user.getKey(), user.getValue())));
-    return new AcceptedUsers(renewals, authorities.all());
+    return renewals;
   }
 
   /** Returns the renewals in a broker's list, without those of users that were deleted before. */
@@ -66,6 +74,21 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
                     CredentialRecord.key(Login.CERTIFICATE, line.group(1)),
                     new AccountRenewal(0, Integer.parseInt(line.group(2)))));
     return CredentialRecord.ofAccounts(renewals);
+  }
+
+  /** Returns the users of whom a broker's list has a certificate that the inventory has retired. */
+  static List<String> retiredIn(String lines, PlanContext planContext) {
+    Map<String, AccountRenewal> wanted = renewals(planContext);
+    return lines
+        .lines()
+        .map(ANY_LINE::matcher)
+        .filter(Matcher::matches)
+        .filter(
+            line ->
+                !line.group(2)
+                    .equals(wanted.getOrDefault(line.group(1), AccountRenewal.NONE).text()))
+        .map(line -> line.group(1))
+        .toList();
   }
 
   /** Returns why a broker must trust the cluster's authority after all; null if it need not. */

@@ -85,8 +85,12 @@ public final class ClusterKeys {
 
   /** Encryption that is switched on again must not return to a generation that was retired. */
   private KeyStage firstStage() {
-    int before = Math.max(retired.generation(), CredentialRecord.of(planContext).generation() - 1);
-    return new KeyStage(generationAfter(before), null);
+    CredentialRecord record = CredentialRecord.of(planContext);
+    return new KeyStage(
+        new KeyGeneration(
+            Math.max(retired.generation() + 1, record.generation()),
+            Math.max(Credentials.listedRenewal(planContext.inventory()), record.renewal())),
+        null);
   }
 
   /** Returns the security.renewal of the oldest keys that members accept; 1 in a new cluster. */
@@ -94,8 +98,9 @@ public final class ClusterKeys {
     return started.isEmpty() ? 1 : Math.max(1, stage.oldest().renewal());
   }
 
+  /** A host from another cluster may have recorded a higher generation than this one has had. */
   private KeyGeneration generationAfter(int number) {
-    return new KeyGeneration(number + 1, highestRenewal());
+    return new KeyGeneration(Math.max(number, retired.generation()) + 1, highestRenewal());
   }
 
   private int highestRenewal() {

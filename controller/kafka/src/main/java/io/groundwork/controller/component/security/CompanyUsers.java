@@ -6,10 +6,12 @@ import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -20,11 +22,20 @@ public final class CompanyUsers {
 
   private CompanyUsers() {}
 
-  /** Refuses another subject unless the run can first remove the ACLs of the earlier one. */
+  /**
+   * Refuses another subject unless the run can first remove the ACLs of the earlier one, and then
+   * gives the new one to all brokers.
+   */
   static Optional<Finding> check(
       PlanContext planContext, List<Planned> plan, CredentialChange change) {
     List<String> users = withOtherSubject(planContext, plan);
-    if (users.isEmpty() || (change.setsAllPasswords() && change.ask(Map.of()).isAnswered())) {
+    if (users.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean removesAcls = change.setsAllPasswords() && change.ask(Map.of()).isAnswered();
+    List<String> leftOut =
+        change.leftOut(EncryptedServices.BROKER).stream().map(Host::name).toList();
+    if (removesAcls && leftOut.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -33,20 +44,44 @@ public final class CompanyUsers {
             "acls-inherited",
             "the subject of "
                 + Format.shortList(users)
-                + " changes, but this run cannot remove ACLs first",
-            "the new subject would have the ACLs of the earlier one",
+                + " changes, but this run "
+                + (removesAcls
+                    ? "leaves out " + Format.shortList(leftOut)
+                    : "cannot remove ACLs first"),
+            removesAcls
+                ? "the earlier subject would keep the user's ACLs there"
+                : "the new subject would have the ACLs of the earlier one",
             "Keep the subject that the brokers have in "
                 + PATH
                 + " for this run, or rename the user. Change a subject with a complete install, while the brokers run."));
   }
 
+  /** Returns the users that a broker has and the inventory lacks, with their logins. */
+  static Map<String, String> unlisted(PlanContext planContext) {
+    Map<String, UserSettings> listed = Credentials.users(planContext.inventory());
+    Map<String, String> unlisted = new TreeMap<>();
+    for (Map<String, String> subjects : installed(planContext)) {
+      for (String key : subjects.keySet()) {
+        String name = key.substring(key.indexOf('.') + 1);
+        UserSettings user = listed.get(name);
+        if (key.contains(".") && (user == null || !key.equals(user.login().word() + "." + name))) {
+          unlisted.put(name, key.substring(0, key.indexOf('.')));
+        }
+      }
+    }
+    return unlisted;
+  }
+
+  private static List<Map<String, String>> installed(PlanContext planContext) {
+    return planContext.facts().values().stream()
+        .flatMap(facts -> Stream.ofNullable(facts.files().get(EVIDENCE)))
+        .map(file -> StartedProperties.parse(file.content()))
+        .toList();
+  }
+
   /** Returns the users to whom a plan gives another subject than any broker has for them. */
   private static List<String> withOtherSubject(PlanContext planContext, List<Planned> plan) {
-    List<Map<String, String>> installed =
-        planContext.facts().values().stream()
-            .flatMap(facts -> Stream.ofNullable(facts.files().get(EVIDENCE)))
-            .map(file -> StartedProperties.parse(file.content()))
-            .toList();
+    List<Map<String, String>> installed = installed(planContext);
     Set<String> users = new TreeSet<>();
     for (Planned each : plan) {
       if (each.resource() instanceof File file && file.path().equals(PATH)) {

@@ -85,6 +85,14 @@ final class CredentialChange {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the hosts that were reached, and whose component the plan lacks. */
+  List<Host> leftOut(String component) {
+    Set<String> planned = hostsWith(component);
+    return planContext.hostsWith(component).stream()
+        .filter(host -> !planned.contains(host.name()))
+        .toList();
+  }
+
   /** Returns the accounts whose password the plan sets, or may set because Kafka is stopped. */
   Set<String> set() {
     return accountsThat(each -> !isRemoval(each));
@@ -155,21 +163,9 @@ final class CredentialChange {
     return HexDigest.sha256(certificate.getBytes(UTF_8)).substring(0, FINGERPRINT_LENGTH);
   }
 
-  /** Returns the fingerprints of the passwords that the inventory gives, by user. */
+  /** Returns the fingerprints of the given passwords that the plan sets, by user. */
   Map<String, String> givenPasswords() {
-    Map<String, String> given = new TreeMap<>();
-    listed.forEach(
-        (name, account) -> {
-          if (setsPasswords() && account.login() == Login.PASSWORD && account.password() != null) {
-            try {
-              UserPasswords key = AuthorityFolder.of(inventory).passwords();
-              given.put(name, GIVEN + key.fingerprint(name, account.password().reveal()));
-            } catch (IOException e) {
-              throw new IllegalStateException("cannot read the key of the passwords", e);
-            }
-          }
-        });
-    return given;
+    return setsPasswords() ? Credentials.givenPasswords(inventory) : Map.of();
   }
 
   /** Returns the record once the plan counts as applied. */

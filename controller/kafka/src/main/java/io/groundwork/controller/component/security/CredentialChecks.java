@@ -9,7 +9,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
-import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,12 +226,8 @@ final class CredentialChecks {
     Set<String> included = new TreeSet<>();
     List<String> leftOut = new ArrayList<>();
     for (String service : ServiceAccounts.components(inventory)) {
-      Set<String> planned = change.hostsWith(service);
-      included.addAll(planned);
-      planContext.hostsWith(service).stream()
-          .map(Host::name)
-          .filter(host -> !planned.contains(host))
-          .forEach(host -> leftOut.add(service + " on " + host));
+      included.addAll(change.hostsWith(service));
+      change.leftOut(service).forEach(host -> leftOut.add(service + " on " + host.name()));
     }
     boolean isPartial = change.setsPasswords() ? !leftOut.isEmpty() : !included.isEmpty();
     if (isPartial
@@ -254,7 +249,13 @@ final class CredentialChecks {
     boolean hasOtherKey =
         installed.used().stream().anyMatch(key -> key.startsWith(kind) && !keys.contains(key));
     Set<String> replaced = change.replaced();
+    // A run that was killed may have recorded the renewal without giving it to Kafka.
+    boolean isUnfinished =
+        !change.setsPasswords()
+            && Credentials.startedRenewals(planContext).stream()
+                .allMatch(each -> each < credentials.renewal());
     return credentials.renewal() > installed.renewal()
+        || isUnfinished
         || hasOtherKey
         || ServiceAccounts.with(Map.of(), inventory).entrySet().stream()
             .anyMatch(

@@ -6,7 +6,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
@@ -15,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -105,40 +104,24 @@ public final class Credentials {
         .orElse(Map.of());
   }
 
-  /**
-   * Refuses an inventory that lacks a user with a certificate, for a command that must take no user
-   * away. Brokers accept such users from their files, which the command writes.
-   */
-  public static List<Finding> refuseUnlistedCertificates(PlanContext planContext) {
-    if (!SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
-      return List.of();
-    }
-    String prefix = CredentialRecord.key(Login.CERTIFICATE, "");
-    Set<String> keys = new TreeSet<>();
-    of(planContext)
-        .installed
-        .accounts()
+  /** Returns the fingerprints of the passwords that the inventory gives, by user. */
+  static Map<String, String> givenPasswords(Inventory inventory) {
+    Map<String, String> given = new TreeMap<>();
+    ServiceAccounts.with(users(inventory), inventory)
         .forEach(
-            (key, each) -> {
-              if (key.startsWith(prefix) && each.exists()) {
-                keys.add(key);
+            (name, account) -> {
+              if (account.login() == Login.PASSWORD && account.password() != null) {
+                try {
+                  UserPasswords key = AuthorityFolder.of(inventory).passwords();
+                  given.put(
+                      name,
+                      CredentialChange.GIVEN + key.fingerprint(name, account.password().reveal()));
+                } catch (IOException e) {
+                  throw new IllegalStateException("cannot read the key of the passwords", e);
+                }
               }
             });
-    users(planContext.inventory())
-        .forEach((name, user) -> keys.remove(CredentialRecord.key(user.login(), name)));
-    return keys.stream()
-        .map(key -> key.substring(prefix.length()))
-        .map(
-            name ->
-                Finding.error(
-                    null,
-                    CredentialChecks.CHECK,
-                    "the user " + name + " logs in with mTLS, but not in this inventory",
-                    "this command would lock that certificate out for good, which only install may do",
-                    "Restore security.users."
-                        + name
-                        + " with login: certificate. To delete the user, run install."))
-        .toList();
+    return given;
   }
 
   CredentialRecord installed() {

@@ -89,6 +89,17 @@ class KeyRetirementTest {
   }
 
   @Test
+  void theRecordOfAHostFromAnotherClusterCostsNoMoreThanTwoRestarts() {
+    cluster.hosts().facts("node3").file(RetiredKeys.EVIDENCE.get(0), "generation=3");
+
+    restart(target());
+    run.runAll(keys, Timing.FOLLOW_UP);
+
+    assertThat(run.begun).hasSize(1);
+    assertThat(cluster.keys().due()).isNull();
+  }
+
+  @Test
   void anInterruptedLockOutIsResumed() {
     renew();
     cluster.start(target(), "node1");

@@ -22,14 +22,15 @@ import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
 import io.groundwork.controller.component.security.CompanyUsers;
 import io.groundwork.controller.component.security.EncryptionStage;
+import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.security.SecurityComponent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,9 +168,28 @@ class BrokerLoginsTest {
         .doesNotContain("no file /etc/kafka/logins/users.properties");
   }
 
+  @Test
+  void removeAndRebuildRefuseAFileThatLacksAUserWithACompanyLogin() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    cluster
+        .facts("node2")
+        .file(CompanyUsers.EVIDENCE, cluster.file(CompanyUsers.PATH, "kafka", "node2").content());
+    assertThat(PendingUsers.refuseUnlisted(cluster.planContext())).isEmpty();
+
+    cluster.remove(SECURITY + "/users/etl");
+
+    assertThat(PendingUsers.refuseUnlisted(cluster.planContext()))
+        .singleElement()
+        .satisfies(
+            each ->
+                assertThat(each.action())
+                    .contains("Restore security.users.etl with login: kerberos"));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "old, install, true, 0",
+    "old, install --limit node1, true, 1",
     "old, install, false, 1",
     "old, rebuild, true, 1",
     "3f2a, rebuild, false, 0"
@@ -179,12 +199,17 @@ class BrokerLoginsTest {
     PlanContextBuilder cluster = company.running();
     cluster.facts("node1").file(CompanyUsers.EVIDENCE, "oauth.orders=" + installed);
     KafkaAccounts accounts = cluster.resource(KafkaAccounts.class, "kafka", "node1");
-    List<Planned> plan =
-        Stream.of(
-                cluster.file(CompanyUsers.PATH, "kafka", "node1"),
-                command.equals("install") ? accounts : accounts.adding(user -> false))
-            .map(each -> new Planned("node1", "kafka", each, Drift.NONE))
-            .toList();
+    List<Planned> plan = new ArrayList<>();
+    plan.add(
+        new Planned(
+            "node1",
+            "kafka",
+            command.equals("rebuild") ? accounts.adding(user -> false) : accounts,
+            Drift.NONE));
+    for (String host : command.equals("install") ? cluster.hosts() : List.of("node1")) {
+      plan.add(
+          new Planned(host, "kafka", cluster.file(CompanyUsers.PATH, "kafka", host), Drift.NONE));
+    }
     Answer answer =
         serves
             ? new ClusterAnswer.Accounts(Map.of())

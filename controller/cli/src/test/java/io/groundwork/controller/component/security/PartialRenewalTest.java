@@ -1,0 +1,84 @@
+package io.groundwork.controller.component.security;
+
+import static io.groundwork.controller.component.security.RenewedCluster.SECURITY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.report.Event.Finding;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** New passwords and keys in a run that leaves hosts out, or that follows an unfinished one. */
+class PartialRenewalTest {
+  private final RenewedCluster cluster;
+
+  PartialRenewalTest(@TempDir Path folder) {
+    cluster = new RenewedCluster(folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ann, renewal, 2, node2",
+    "ann, password, a-chosen-password, node2",
+    "bob, password, another-password, node2",
+    "app, renewal, 2, node1"
+  })
+  void aLockOutThatTheRunLeavesUndoneIsAWarningUntilItIsDone(
+      String user, String setting, String value, String limit) {
+    Predicate<Planned> limited = each -> each.host().equals(limit);
+    cluster.hosts.set(SECURITY + "/users/bob", "{password: the-first-password}");
+    cluster.install();
+    assertThat(cluster.install(limited)).isEmpty();
+
+    cluster.hosts.set(SECURITY + "/users/" + user + "/" + setting, value);
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(cluster.install(limited))
+          .extracting(Finding::seen)
+          .containsExactly("the former password or certificate stays valid for " + user);
+    }
+    assertThat(cluster.install()).isEmpty();
+    assertThat(cluster.install(limited)).isEmpty();
+  }
+
+  @Test
+  void workersGetNoPasswordThatAKilledRunHasOnlyRecorded() {
+    Predicate<Planned> workers = each -> each.component().equals("kafka-connect");
+    cluster.install();
+    cluster.hosts.set(SECURITY + "/renewal", "2");
+    record(new CredentialRecord(0, 2, 0, Map.of(), Set.of(), Set.of()));
+
+    assertThat(cluster.install(workers))
+        .extracting(Finding::check)
+        .containsExactly("renewal-scope");
+
+    cluster.install();
+    assertThat(cluster.install(workers)).isEmpty();
+  }
+
+  @Test
+  void encryptionThatIsSwitchedOnAgainDoesNotReturnToAnEarlierRenewal() {
+    cluster.install();
+    KeyGeneration first = cluster.members.keys().stage().used();
+    record(new CredentialRecord(0, 2, 0, Map.of(), Set.of(), Set.of()));
+    cluster
+        .hosts
+        .hosts()
+        .forEach(host -> cluster.hosts.facts(host).wipe("/var/lib/groundwork/started"));
+
+    assertThat(cluster.members.keys().stage().used())
+        .isEqualTo(new KeyGeneration(first.number(), 2));
+  }
+
+  private void record(CredentialRecord further) {
+    File file = CredentialRecord.of(cluster.hosts.planContext()).and(further).file();
+    cluster.hosts.facts("node1").file(CredentialRecord.EVIDENCE, file.content().strip());
+  }
+}
