@@ -3,12 +3,9 @@ package io.groundwork.controller.component.security;
 import static io.groundwork.controller.component.security.RenewedCluster.SECURITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +39,7 @@ class PartialRenewalTest {
     for (int run = 0; run < 2; run++) {
       assertThat(cluster.install(limited))
           .extracting(Finding::seen)
-          .containsExactly("the former password or certificate stays valid for " + user);
+          .containsExactly("this run does not apply the edited password or certificate of " + user);
     }
     assertThat(cluster.install()).isEmpty();
     assertThat(cluster.install(limited)).isEmpty();
@@ -52,8 +49,7 @@ class PartialRenewalTest {
   void workersGetNoPasswordThatAKilledRunHasOnlyRecorded() {
     Predicate<Planned> workers = each -> each.component().equals("kafka-connect");
     cluster.install();
-    cluster.hosts.set(SECURITY + "/renewal", "2");
-    record(new CredentialRecord(0, 2, 0, Map.of(), Set.of(), Set.of()));
+    killRenewal();
 
     assertThat(cluster.install(workers))
         .extracting(Finding::check)
@@ -64,10 +60,20 @@ class PartialRenewalTest {
   }
 
   @Test
+  void aReinstalledWorkerCanBeRebuiltAfterSuchARun() {
+    cluster.install();
+    killRenewal();
+    cluster.hosts.reinstall("c2");
+
+    assertThat(cluster.install(each -> each.host().equals("c2"))).isEmpty();
+  }
+
+  @Test
   void encryptionThatIsSwitchedOnAgainDoesNotReturnToAnEarlierRenewal() {
     cluster.install();
     KeyGeneration first = cluster.members.keys().stage().used();
-    record(new CredentialRecord(0, 2, 0, Map.of(), Set.of(), Set.of()));
+    killRenewal();
+    cluster.hosts.set(SECURITY + "/renewal", "1");
     cluster
         .hosts
         .hosts()
@@ -77,8 +83,10 @@ class PartialRenewalTest {
         .isEqualTo(new KeyGeneration(first.number(), 2));
   }
 
-  private void record(CredentialRecord further) {
-    File file = CredentialRecord.of(cluster.hosts.planContext()).and(further).file();
-    cluster.hosts.facts("node1").file(CredentialRecord.EVIDENCE, file.content().strip());
+  private void killRenewal() {
+    cluster.hosts.set(SECURITY + "/renewal", "2");
+    cluster.isKilled = true;
+    cluster.install();
+    cluster.isKilled = false;
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
@@ -7,6 +8,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
@@ -249,18 +251,32 @@ final class CredentialChecks {
     boolean hasOtherKey =
         installed.used().stream().anyMatch(key -> key.startsWith(kind) && !keys.contains(key));
     Set<String> replaced = change.replaced();
-    // A run that was killed may have recorded the renewal without giving it to Kafka.
-    boolean isUnfinished =
-        !change.setsPasswords()
-            && Credentials.startedRenewals(planContext).stream()
-                .allMatch(each -> each < credentials.renewal());
     return credentials.renewal() > installed.renewal()
-        || isUnfinished
+        || isUnfinished(change)
         || hasOtherKey
         || ServiceAccounts.with(Map.of(), inventory).entrySet().stream()
             .anyMatch(
                 each ->
                     replaced.contains(each.getKey()) || isRaised(each.getKey(), each.getValue()));
+  }
+
+  /**
+   * A killed run may have recorded a renewal without giving it to Kafka. A reinstalled worker has
+   * no working password to lose, and install may need its host rebuilt first.
+   */
+  private boolean isUnfinished(CredentialChange change) {
+    boolean hasStartedWorker =
+        ServiceAccounts.components(inventory).stream()
+            .anyMatch(
+                service ->
+                    change.hostsWith(service).stream()
+                        .map(host -> planContext.facts().getOrDefault(host, Facts.NONE))
+                        .anyMatch(
+                            facts -> ServiceStartRecord.of(facts, service + ".service") != null));
+    return !change.setsPasswords()
+        && hasStartedWorker
+        && Credentials.startedRenewals(planContext).stream()
+            .allMatch(each -> each < credentials.renewal());
   }
 
   private boolean isRaised(String name, UserSettings account) {

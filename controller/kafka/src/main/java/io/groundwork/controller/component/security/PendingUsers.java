@@ -85,9 +85,9 @@ public final class PendingUsers {
             Finding.warning(
                 null,
                 CredentialChecks.CHECK,
-                "the former password or certificate stays valid for "
+                "this run does not apply the edited password or certificate of "
                     + Format.shortList(List.copyOf(users)),
-                "this run leaves out brokers that must lock it out",
+                "it leaves brokers out, so a former one stays valid",
                 "Run install without --only and --limit."));
   }
 

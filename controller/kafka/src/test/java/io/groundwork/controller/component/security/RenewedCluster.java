@@ -61,6 +61,9 @@ final class RenewedCluster implements NodeQueries {
   /** Whether the run is that of remove or rebuild. */
   boolean leavesAccounts;
 
+  /** Whether an install ends once it has written the record. */
+  boolean isKilled;
+
   private final Path folder;
   private final SecurityComponent security = new SecurityComponent();
 
@@ -105,7 +108,7 @@ final class RenewedCluster implements NodeQueries {
                     .facts(host)
                     .file(CredentialRecord.EVIDENCE, ((File) record).content().strip());
               });
-      plan.forEach(this::apply);
+      plan.stream().filter(each -> !isKilled).forEach(this::apply);
     }
     return own;
   }

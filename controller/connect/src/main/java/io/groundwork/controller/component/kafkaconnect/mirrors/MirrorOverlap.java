@@ -39,7 +39,7 @@ public record MirrorOverlap(ListedMirror mirror, Map<String, ConnectorState> sto
               CHECK,
               mirror + " still copies consumer offsets, although groups is empty",
               "install leaves the connector " + selection.groupsConnector() + " as it is",
-              "To copy none, list only a group that does not exist, as in groups: [none]."));
+              "To copy none, list a pattern that matches no group, and that the source lets the mirror read."));
     }
     for (Group group : owned.groups()) {
       if (selection.hasGroup(group.name())
