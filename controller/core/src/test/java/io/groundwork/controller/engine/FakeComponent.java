@@ -8,10 +8,10 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberRecovery;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Simulates a component whose phases a test defines. Hosts that do not take part in the run are
  * left out.
  */
-public class FakeComponent implements Component, StorageProvider {
+public class FakeComponent implements InstalledValues, StorageProvider {
 
   /** Has no settings. */
   record Settings() {}
@@ -61,6 +61,7 @@ public class FakeComponent implements Component, StorageProvider {
   public final List<TakeoverTarget> takeovers = new ArrayList<>();
   public @Nullable String changeSinceTakeover;
   public final List<String> dataDirectories = new ArrayList<>();
+  public final List<String> startedDirectories = new ArrayList<>();
   public DataDirectory.Kind dataKind = DataDirectory.Kind.MEMBER;
   public final FakeRecovery recovery;
   public final List<String> needs = new ArrayList<>();
@@ -130,6 +131,11 @@ public class FakeComponent implements Component, StorageProvider {
   public void preflightSources(
       PlanContext planContext, Host host, NodeQueries nodeQueries, Findings into) {
     sourceFindings.forEach(into::add);
+  }
+
+  @Override
+  public List<String> installedDirectories(Facts facts) {
+    return startedDirectories;
   }
 
   @Override

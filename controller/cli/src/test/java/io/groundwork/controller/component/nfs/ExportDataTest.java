@@ -48,6 +48,16 @@ class ExportDataTest {
   }
 
   @Test
+  void theRecordOfTheClusterNamesTheExportsSoThatItOutlastsAReset() {
+    assertThat(
+            ClusterRecord.marksOf(
+                Map.of("nfs", PlanContextBuilder.component("nfs")),
+                cluster.planContext(),
+                "storage1"))
+        .isEqualTo(Map.of("nfs.directories", List.of(PATH)));
+  }
+
+  @Test
   void aDiskThatTheRunMountsCountsAlready() {
     cluster.set("/hosts/storage1/baseline/disks", "[{device: /dev/vdb, mount: /srv/disk}]");
     assertThat(options()).containsExactly("rw", "mountpoint=/srv/disk");

@@ -10,7 +10,9 @@ import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.RecordedData;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
@@ -60,7 +62,7 @@ final class DataRecords {
       RecordedData change =
           new RecordedData(
               declared.stream()
-                  .filter(each -> isInService(each.directory(), data))
+                  .filter(each -> isInService(each, data))
                   .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
                   .toList(),
               paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
@@ -72,8 +74,10 @@ final class DataRecords {
       if (!after.equals(data.record()) || data.isGuardOutdated()) {
         changes.put(host.name(), change);
       }
-      if (!paths.stream().allMatch(path -> isFinal(after, data, path))) {
-        pending.put(host.name(), new RecordedData(declared, List.of(), List.of()));
+      List<Declared> used =
+          declared.stream().filter(each -> isUsedAfter(plan, host, each.directory())).toList();
+      if (!used.stream().allMatch(each -> isFinal(after, data, each.directory().path()))) {
+        pending.put(host.name(), new RecordedData(used, List.of(), List.of()));
       }
     }
     return changes;
@@ -134,12 +138,33 @@ final class DataRecords {
    * The files of a service count only once it runs: what a failed first start or another
    * installation has left there may still be moved away.
    */
-  private static boolean isInService(DataDirectory directory, HostData data) {
+  private boolean isInService(Declared declared, HostData data) {
+    DataDirectory directory = declared.directory();
     Facts facts = data.facts();
     return facts.pendingTakeover(directory.unit()) == null
         && (!directory.kind().staysFilled()
             || data.record().entry(directory.path()).filter(RecordedDirectory::isInUse).isPresent()
-            || facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit())));
+            || (facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit()))
+                && !isAdded(declared, facts)));
+  }
+
+  /** Checks whether a service was started without a directory. The run may end before its turn. */
+  private boolean isAdded(Declared declared, Facts facts) {
+    List<String> started =
+        context.runInputs().components().get(declared.component()) instanceof InstalledValues values
+            ? values.installedDirectories(facts)
+            : List.of();
+    return !started.isEmpty() && !started.contains(declared.directory().path());
+  }
+
+  /** A member may keep its role without running, as a controller does after the way back. */
+  private static boolean isUsedAfter(ClusterPlan plan, Host host, DataDirectory directory) {
+    return directory.kind() != DataDirectory.Kind.MEMBER
+        || plan.items(host.name()).stream()
+            .anyMatch(
+                item ->
+                    item.resource() instanceof Service service
+                        && service.unit().equals(directory.unit()));
   }
 
   /** An empty mount point is not the directory that will have the data. */

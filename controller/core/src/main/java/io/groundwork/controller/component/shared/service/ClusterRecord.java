@@ -89,15 +89,18 @@ public record ClusterRecord(
     Map<String, List<String>> marks = new TreeMap<>();
     components.forEach(
         (component, each) -> {
-          if (host.has(component) && !each.schema().isOnEveryHost()) {
-            HostRequirements needs = each.requirements(hosts.inventory(), host);
+          if (!host.has(component)) {
+            return;
+          }
+          HostRequirements needs = each.requirements(hosts.inventory(), host);
+          marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
+          if (!each.schema().isOnEveryHost()) {
             Integer id =
                 each instanceof ClusteredComponent member ? member.memberId(hosts, host) : null;
             marks.put(component + "." + ID, Stream.ofNullable(id).map(String::valueOf).toList());
             marks.put(
                 component + "." + PORTS,
                 needs.ports().stream().map(RequiredPort::ports).distinct().toList());
-            marks.put(component + "." + DIRECTORIES, needs.dataDirectories());
           }
         });
     marks.values().removeIf(List::isEmpty);
