@@ -1,5 +1,6 @@
 package io.groundwork.controller.explorer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,7 +20,7 @@ import java.util.function.BooleanSupplier;
 
 /** Runs generated sequences and stored ones. A failure ends only its own sequence. */
 final class Exploration {
-  private static final int STEPS = 12;
+  private static final int STEPS = 11;
 
   /** After this many sequences in a row without a step, a world is given up. */
   private static final int FAILED_STARTS = 2;
@@ -57,14 +58,22 @@ final class Exploration {
       try {
         Operator operator = begin(world);
         failedStarts.remove(world);
-        while (steps.size() < STEPS && !operator.hasFailedOver() && hasTime.getAsBoolean()) {
-          String previous = Coverage.lastKind(steps);
-          Step step =
-              steps.size() == STEPS - 1
-                  ? generator.farBack(operator.inventories())
-                  : generator.next(steps, operator.inventories());
-          steps.add(step);
-          takeAndCount(operator, step, world, previous, coverage);
+        BooleanSupplier goesOn = () -> !operator.hasFailedOver() && hasTime.getAsBoolean();
+        while (steps.size() < STEPS && goesOn.getAsBoolean()) {
+          takeAndCount(
+              operator, generator.next(steps, operator.inventories()), world, steps, coverage);
+        }
+        InventoryVersion first = world.installs().get(0);
+        if (goesOn.getAsBoolean()) {
+          takeAndCount(
+              operator, StepGenerator.goBack(operator.present(), first), world, steps, coverage);
+        }
+        // One edit that cannot be taken back must not spare all the others.
+        for (Map<String, JsonNode> part : operator.verified().editsByPartTo(first)) {
+          if (goesOn.getAsBoolean()) {
+            Step step = StepGenerator.goBack(operator.present(), operator.verified().with(part));
+            takeAndCount(operator, step, world, steps, coverage);
+          }
         }
         operator.finish();
         if (hasTime.getAsBoolean()) {
@@ -85,8 +94,10 @@ final class Exploration {
   }
 
   private void takeAndCount(
-      Operator operator, Step step, World world, String previous, Coverage coverage)
+      Operator operator, Step step, World world, List<Step> steps, Coverage coverage)
       throws IOException, InterruptedException {
+    String previous = Coverage.lastKind(steps);
+    steps.add(step);
     Instant began = Instant.now();
     String outcome = "failure";
     try {

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -145,15 +146,13 @@ class ExplorationTest {
   }
 
   @Test
-  void theLastStepInstallsAnEarlyInventory() throws Exception {
+  void theWayBackCanBeTakenPartByPart() {
     InventoryVersion first = World.named("kafka-4").inventory();
     InventoryVersion last = World.named("standby-tls").inventory();
 
-    Step step =
-        new StepGenerator(6, new Coverage(results))
-            .farBack(List.of(first, World.named("standby").inventory(), last));
-
-    assertThat(last.with(step.edits())).isEqualTo(first);
-    assertThat(step.run()).isEqualTo("install");
+    assertThat(last.editsByPartTo(first))
+        .extracting(Map::keySet)
+        .containsExactly(Set.of("/hosts/node1/roles"), Set.of("kafka-connect"), Set.of("security"));
+    assertThat(last.with(StepGenerator.goBack(last, first).edits())).isEqualTo(first);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +39,18 @@ record InventoryVersion(ObjectNode tree) {
     Map<String, JsonNode> edits = new TreeMap<>();
     compare("", tree, other.tree, edits);
     return edits;
+  }
+
+  /** Returns these edits by the component or the top-level setting that they change. */
+  Collection<Map<String, JsonNode>> editsByPartTo(InventoryVersion other) {
+    Map<String, Map<String, JsonNode>> parts = new TreeMap<>();
+    editsTo(other)
+        .forEach(
+            (path, value) ->
+                parts
+                    .computeIfAbsent(path.replaceFirst("(.)/.*", "$1"), part -> new TreeMap<>())
+                    .put(path, value));
+    return parts.values();
   }
 
   private static void compare(

@@ -55,6 +55,10 @@ final class Operator {
     return List.copyOf(inventories);
   }
 
+  InventoryVersion verified() {
+    return verified;
+  }
+
   /** A fail-over ends a sequence, because it stops the mirror for good. */
   boolean hasFailedOver() {
     return hasFailedOver;
@@ -300,7 +304,7 @@ final class Operator {
     return cluster.run(inventory, arguments).requireRegularExit();
   }
 
-  private InventoryVersion present() {
+  InventoryVersion present() {
     return inventories.get(inventories.size() - 1);
   }
 }

@@ -64,11 +64,9 @@ final class StepGenerator {
     return Yaml.parse(step.replace("<host>", any(HOSTS)).replace("<number>", number), Step.class);
   }
 
-  /** Returns an install of an early inventory, which takes back many edits at once. */
-  Step farBack(List<InventoryVersion> inventories) {
-    InventoryVersion present = inventories.get(inventories.size() - 1);
-    InventoryVersion early = any(inventories.subList(0, Math.max(1, inventories.size() / 6)));
-    return new Step(GO_BACK, present.editsTo(early), null, "install", Map.of());
+  /** Returns an install of another inventory. */
+  static Step goBack(InventoryVersion present, InventoryVersion earlier) {
+    return new Step(GO_BACK, present.editsTo(earlier), null, "install", Map.of());
   }
 
   /** A command may meet an edit that is not installed, preferably one of what it acts on. */
