@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -226,9 +225,7 @@ final class Operator {
     }
   }
 
-  /**
-   * Tries the present inventory and the former ones: first alone, then with the messages' advice.
-   */
+  /** Tries the present inventory and the former ones. */
   private void recover() throws IOException {
     Set<InventoryVersion> candidates = new LinkedHashSet<>(List.of(present()));
     candidates.addAll(used);
@@ -237,39 +234,9 @@ final class Operator {
     if (used.stream().anyMatch(each -> !each.has("kafka-connect/mirrors"))) {
       candidates.add(verified.with(Map.of("kafka-connect/mirrors", NullNode.instance)));
     }
-    Map<InventoryVersion, RunResult> failures = new LinkedHashMap<>();
-    // Advice can lead to further advice, as for a new host key and then for missing data.
-    for (int round = 0; round < 3; round++) {
-      for (InventoryVersion candidate : candidates) {
-        if (round > 0) {
-          followAdvice(candidate, failures.get(candidate));
-        }
-        RunResult install = run(candidate, "install");
-        if (install.exit() == 0) {
-          inventories.add(candidate);
-          requireVerified(install);
-          return;
-        }
-        failures.put(candidate, install);
-      }
-    }
-    Violation.requireNone(
-        Check.STUCK,
-        "no inventory can be installed",
-        failures.values().stream().map(RunResult::toString).toList());
-  }
-
-  private void followAdvice(InventoryVersion inventory, RunResult failure) throws IOException {
-    for (String command : failure.advice()) {
-      run(inventory, command);
-    }
-    if (!inventory.has("kafka-connect/connectors/sink") && failure.mentions("sink has failed")) {
-      run(inventory, "remove --connector sink");
-    }
-    // The manual says to run an interrupted command again.
-    if (interrupted != null && run(inventory, interrupted).exit() == 0) {
-      interrupted = null;
-    }
+    Recovery.Installed installed = new Recovery(cluster, interrupted).install(candidates);
+    inventories.add(installed.inventory());
+    requireVerified(installed.result());
   }
 
   /** Ends the sequence with a verified cluster. */
