@@ -163,7 +163,7 @@ public final class KafkaPreflight {
             "Kafka " + settings.version() + " would need ZooKeeper, which does not know this data",
             state.hasMigratingController()
                 ? "The directory was added during the migration. For the way back, write version=0 into its meta.properties, and broker.id in place of node.id."
-                : "Set kafka.version to the Kafka 4 that wrote it, with the role kafka-controller.");
+                : "Restore the role kafka-controller, and the kafka.version and kafka.metadata that wrote it.");
       }
     }
   }
