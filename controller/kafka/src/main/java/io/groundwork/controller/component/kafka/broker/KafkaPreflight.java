@@ -162,7 +162,7 @@ public final class KafkaPreflight {
             directory + " has the data of a KRaft cluster",
             "Kafka " + settings.version() + " would need ZooKeeper, which does not know this data",
             state.hasMigratingController()
-                ? "The directory was added during the migration. For the way back, write version=0 into its meta.properties, and broker.id in place of node.id."
+                ? "The directory was formatted during the migration. For the way back, write version=0 into its meta.properties, and broker.id in place of node.id."
                 : "Restore the role kafka-controller, and the kafka.version and kafka.metadata that wrote it.");
       }
     }
