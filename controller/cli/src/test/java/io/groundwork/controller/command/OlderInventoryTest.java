@@ -3,7 +3,9 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
+import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event.Finding;
@@ -76,6 +78,19 @@ class OlderInventoryTest {
 
     assertThat(install(SECOND)).isEmpty();
     assertThat(written).isEmpty();
+  }
+
+  @Test
+  void aValueThatCannotBeReadIsNotSaidToBeTakenBack() {
+    installBoth();
+    ReviewScenario hosts = with(FIRST);
+    hosts
+        .node("a")
+        .differs(RunScenario.file("/etc/notes"), "user shop", KafkaResource.UNANSWERED, "granted");
+
+    assertThat(warnings(hosts, ChangingCommand.INSTALL).get(0).why())
+        .contains("(perhaps: the present values cannot be read) on a")
+        .doesNotContain("user shop");
   }
 
   @Test

@@ -42,6 +42,10 @@ public final class ChangeSummary {
   private static String describe(ClusterPlan.Item item) {
     Set<String> aspects = new TreeSet<>();
     for (Difference each : item.observation().drift().differences()) {
+      if (each.couldNotBeRead()) {
+        aspects.add("perhaps: the present values cannot be read");
+        continue;
+      }
       Set<String> settings = each.seen().isEmpty() ? Set.of() : changedSettings(each);
       aspects.addAll(settings.isEmpty() ? Set.of(each.what()) : settings);
     }
