@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,6 +94,12 @@ public final class FakeAdmin {
 
   /** Runs when the features change. */
   public Runnable afterFeatures = () -> {};
+
+  /** Gets each altered setting. The cluster shows only what a test then sets. */
+  public BiConsumer<ConfigResource, ConfigEntry> onAltered = (resource, entry) -> {};
+
+  /** Runs before settings are read. */
+  public Runnable beforeDescribe = () -> {};
 
   private final List<Node> brokers =
       IntStream.range(0, 3).mapToObj(id -> new Node(id, "10.0.0." + id, 9092)).toList();
@@ -295,6 +302,7 @@ public final class FakeAdmin {
   }
 
   private Map<ConfigResource, KafkaFuture<?>> configurations(Collection<?> resources) {
+    beforeDescribe.run();
     Map<ConfigResource, KafkaFuture<?>> configurations = new LinkedHashMap<>();
     for (Object resource : resources) {
       List<ConfigEntry> entries = settings.getOrDefault((ConfigResource) resource, List.of());
@@ -312,12 +320,14 @@ public final class FakeAdmin {
   }
 
   private Object alter(Map<?, ?> operations) {
-    for (Object each : operations.values()) {
-      for (Object operation : (Collection<?>) each) {
-        ConfigEntry entry = ((AlterConfigOp) operation).configEntry();
-        changes.add("set " + entry.name() + "=" + entry.value());
-      }
-    }
+    operations.forEach(
+        (resource, each) -> {
+          for (Object operation : (Collection<?>) each) {
+            ConfigEntry entry = ((AlterConfigOp) operation).configEntry();
+            changes.add("set " + entry.name() + "=" + entry.value());
+            onAltered.accept((ConfigResource) resource, entry);
+          }
+        });
     return create(AlterConfigsResult.class, Map.of());
   }
 

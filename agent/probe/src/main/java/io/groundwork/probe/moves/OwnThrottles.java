@@ -49,6 +49,8 @@ public final class OwnThrottles {
   static final String FROM = "leader.replication.throttled.replicas";
   static final String TO = "follower.replication.throttled.replicas";
 
+  private static final int PAUSE_MILLIS = 50;
+
   private final Admin admin;
   private final QueryDeadline deadline;
 
@@ -108,9 +110,9 @@ public final class OwnThrottles {
                 new ConfigResource(ConfigResource.Type.TOPIC, name),
                 changes(
                     topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
-    int changed = alter(ThrottleRates.rateChanges(rates, hidden, query, OpType.SET));
+    int changed = alterRates(ThrottleRates.rateChanges(rates, hidden, query, OpType.SET));
     changed += alter(lists);
-    changed += alter(ThrottleRates.rateChanges(rates, hidden, query, OpType.DELETE));
+    changed += alterRates(ThrottleRates.rateChanges(rates, hidden, query, OpType.DELETE));
     List<Integer> others =
         ThrottleRates.brokers(rates, (id, rate) -> !ThrottleRates.isOwnRate(id, rate, hidden));
     return new Answer.Text(
@@ -180,6 +182,22 @@ public final class OwnThrottles {
                     .filter(id -> !move.from().contains(id))
                     .map(id -> move.number() + ":" + id))
         .toList();
+  }
+
+  /**
+   * Also waits until each broker shows its change. A move without data ends within milliseconds,
+   * and the removal would miss the rate of a broker that is behind.
+   */
+  private int alterRates(Map<ConfigResource, Collection<AlterConfigOp>> changes)
+      throws UnansweredException, InterruptedException {
+    int changed = alter(changes);
+    while (changed > 0 && !ThrottleRates.show(rates(), changes)) {
+      if (deadline.remainingMillis() <= PAUSE_MILLIS) {
+        throw new UnansweredException("a broker does not show its changed throttle yet", false);
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    return changed;
   }
 
   private int alter(Map<ConfigResource, Collection<AlterConfigOp>> changes)

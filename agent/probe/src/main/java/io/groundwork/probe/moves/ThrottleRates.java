@@ -82,6 +82,29 @@ final class ThrottleRates {
     return changes;
   }
 
+  /** Checks whether the running brokers have the rates that were set, and lack the removed ones. */
+  static boolean show(
+      Map<Integer, List<ConfigEntry>> rates,
+      Map<ConfigResource, Collection<AlterConfigOp>> changes) {
+    for (var change : changes.entrySet()) {
+      List<ConfigEntry> present = rates.get(Integer.valueOf(change.getKey().name()));
+      for (AlterConfigOp operation : change.getValue()) {
+        if (present != null
+            && has(present, operation.configEntry().name()) != (operation.opType() == OpType.SET)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static boolean has(List<ConfigEntry> rates, String name) {
+    return rates.stream()
+        .anyMatch(
+            rate ->
+                rate.name().equals(name) && rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG);
+  }
+
   /** Returns the operation that sets a value, or removes the setting if the value is empty. */
   static AlterConfigOp operation(String name, String value) {
     return new AlterConfigOp(

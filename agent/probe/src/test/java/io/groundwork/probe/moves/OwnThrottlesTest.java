@@ -8,7 +8,12 @@ import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
 import io.groundwork.probe.FakeAdmin;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.TopicMinimums;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,29 @@ class OwnThrottlesTest {
   @BeforeEach
   void createTopic() {
     kafka.topic("t", List.of(0), List.of(0));
+  }
+
+  /** As in Kafka, a broker shows its new rates only some time after they were accepted. */
+  @BeforeEach
+  void delayRates() {
+    Deque<Runnable> pending = new ArrayDeque<>();
+    kafka.onAltered =
+        (resource, entry) -> {
+          if (resource.type() == ConfigResource.Type.BROKER) {
+            pending.add(() -> show(resource, entry));
+          }
+        };
+    kafka.beforeDescribe = () -> Optional.ofNullable(pending.poll()).ifPresent(Runnable::run);
+  }
+
+  private void show(ConfigResource broker, ConfigEntry rate) {
+    kafka
+        .settings
+        .getOrDefault(broker, new ArrayList<>())
+        .removeIf(each -> each.name().equals(rate.name()));
+    if (!rate.value().isEmpty()) {
+      broker(Integer.parseInt(broker.name()), rate.name(), rate.value());
+    }
   }
 
   private List<String> throttle(boolean keepsWritable, PartitionMove... moves) throws Exception {
@@ -77,6 +105,14 @@ class OwnThrottlesTest {
   }
 
   @Test
+  void noRateStaysAfterAMoveThatEndsAtOnce() throws Exception {
+    throttle(true, SECOND_REPLICA);
+
+    assertThat(throttle(true)).filteredOn(change -> change.endsWith("rate=")).hasSize(4);
+    assertThat(throttles.read().brokers()).isEmpty();
+  }
+
+  @Test
   void aTopicWhoseReplicasAreAllThrottledGetsNoEntries() throws Exception {
     topic(OwnThrottles.FROM, "*");
     topic(OwnThrottles.TO, "*");
@@ -112,7 +148,8 @@ class OwnThrottlesTest {
     assertThat(throttle(true, SECOND_REPLICA))
         .filteredOn(("set " + LEADER_RATE + "=50000271")::equals)
         .hasSize(2);
-    assertThat(throttle(true)).endsWith("set " + LEADER_RATE + "=");
+    broker(2, LEADER_RATE, null);
+    assertThat(throttle(true)).filteredOn(("set " + LEADER_RATE + "=")::equals).hasSize(3);
   }
 
   @Test
