@@ -191,7 +191,7 @@ public final class OwnThrottles {
   private int alterRates(Map<ConfigResource, Collection<AlterConfigOp>> changes)
       throws UnansweredException, InterruptedException {
     int changed = alter(changes);
-    while (changed > 0 && !ThrottleRates.show(rates(), changes)) {
+    while (changed > 0 && !ThrottleRates.areInForce(rates(), changes)) {
       if (deadline.remainingMillis() <= PAUSE_MILLIS) {
         throw new UnansweredException("a broker does not show its changed throttle yet", false);
       }

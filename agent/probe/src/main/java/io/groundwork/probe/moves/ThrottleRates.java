@@ -83,7 +83,7 @@ final class ThrottleRates {
   }
 
   /** Checks whether the running brokers have the rates that were set, and lack the removed ones. */
-  static boolean show(
+  static boolean areInForce(
       Map<Integer, List<ConfigEntry>> rates,
       Map<ConfigResource, Collection<AlterConfigOp>> changes) {
     for (var change : changes.entrySet()) {

@@ -31,6 +31,13 @@ class LostExportsTest extends HostRecordScenario {
     hosts.node("a").facts.file(DataEvidence.directory(DATA), missing.text());
   }
 
+  private void assertExportIsMissed() {
+    assertThat(hosts.errors())
+        .singleElement()
+        .asString()
+        .contains("before it was reinstalled", "--lose a:" + DATA);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLostExportIsNoticedOnANewSystemWithTheOldMachineId(boolean isPartlyInstalled) {
@@ -44,10 +51,7 @@ class LostExportsTest extends HostRecordScenario {
 
     hosts.run(ChangingCommand.INSTALL);
 
-    assertThat(hosts.errors())
-        .singleElement()
-        .asString()
-        .contains("before it was reinstalled", "--lose a:" + DATA);
+    assertExportIsMissed();
   }
 
   @Test
@@ -67,10 +71,7 @@ class LostExportsTest extends HostRecordScenario {
 
     hosts.run(ChangingCommand.INSTALL);
 
-    assertThat(hosts.errors())
-        .singleElement()
-        .asString()
-        .contains("before it was reinstalled", "--lose a:" + DATA);
+    assertExportIsMissed();
   }
 
   @Test

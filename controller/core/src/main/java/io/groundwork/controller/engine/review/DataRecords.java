@@ -145,11 +145,11 @@ final class DataRecords {
         && (!directory.kind().staysFilled()
             || data.record().entry(directory.path()).filter(RecordedDirectory::isInUse).isPresent()
             || (facts.listeners().stream().anyMatch(each -> each.unit().equals(directory.unit()))
-                && !isAdded(declared, facts)));
+                && !wasStartedWithout(declared, facts)));
   }
 
   /** Checks whether a service was started without a directory. The run may end before its turn. */
-  private boolean isAdded(Declared declared, Facts facts) {
+  private boolean wasStartedWithout(Declared declared, Facts facts) {
     List<String> started =
         context.runInputs().components().get(declared.component()) instanceof InstalledValues values
             ? values.installedDirectories(facts)

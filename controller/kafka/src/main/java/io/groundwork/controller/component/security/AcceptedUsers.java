@@ -32,7 +32,7 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
       Pattern.compile("User (.+), renewal ([0-9]{1,9}), valid until .*");
 
   /** Also matches the lines of a user that was deleted before. */
-  private static final Pattern ANY_LINE =
+  private static final Pattern LINE_WITH_ANY_RENEWAL =
       Pattern.compile("User (.+), renewal (.+), valid until .*");
 
   /** Years before and after this one whose certificates are valid until the hosts' expire. */
@@ -81,7 +81,7 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
     Map<String, AccountRenewal> wanted = renewals(planContext);
     return lines
         .lines()
-        .map(ANY_LINE::matcher)
+        .map(LINE_WITH_ANY_RENEWAL::matcher)
         .filter(Matcher::matches)
         .filter(
             line ->

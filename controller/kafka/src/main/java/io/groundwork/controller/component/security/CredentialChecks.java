@@ -252,7 +252,7 @@ final class CredentialChecks {
         installed.used().stream().anyMatch(key -> key.startsWith(kind) && !keys.contains(key));
     Set<String> replaced = change.replaced();
     return credentials.renewal() > installed.renewal()
-        || isUnfinished(change)
+        || followsInterruptedRenewal(change)
         || hasOtherKey
         || ServiceAccounts.with(Map.of(), inventory).entrySet().stream()
             .anyMatch(
@@ -264,7 +264,7 @@ final class CredentialChecks {
    * A killed run may have recorded a renewal without giving it to Kafka. A reinstalled worker has
    * no working password to lose, and install may need its host rebuilt first.
    */
-  private boolean isUnfinished(CredentialChange change) {
+  private boolean followsInterruptedRenewal(CredentialChange change) {
     boolean hasStartedWorker =
         ServiceAccounts.components(inventory).stream()
             .anyMatch(

@@ -62,7 +62,7 @@ public final class PendingUsers {
   /**
    * Warns of the passwords and certificates that the inventory replaces, and a plan leaves valid.
    */
-  static Optional<Finding> leftValid(PlanContext planContext, CredentialChange change) {
+  static Optional<Finding> warnOfStillValid(PlanContext planContext, CredentialChange change) {
     Set<String> users = new TreeSet<>();
     if (!change.setsPasswords()) {
       Credentials.users(planContext.inventory())

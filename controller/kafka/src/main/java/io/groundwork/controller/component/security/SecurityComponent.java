@@ -190,7 +190,7 @@ public final class SecurityComponent implements Component, RecordKeeper {
       CredentialChange change = new CredentialChange(planContext, plan, nodeQueries);
       new CredentialChecks(planContext, findings).checkPlan(change);
       CompanyUsers.check(planContext, plan, change).ifPresent(findings::add);
-      PendingUsers.leftValid(planContext, change).ifPresent(findings::add);
+      PendingUsers.warnOfStillValid(planContext, change).ifPresent(findings::add);
     }
   }
 

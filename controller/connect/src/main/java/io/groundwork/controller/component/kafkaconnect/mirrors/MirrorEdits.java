@@ -210,7 +210,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
               + mirror.name()
               + "'.");
     } else if (!messages.isRetired()
-        && copiesMore(stored, MirrorConnector.of(messages.settings()))) {
+        && changesWhatIsCopied(stored, MirrorConnector.of(messages.settings()))) {
       error(
           "its fail-over is not complete, and the inventory changes what it copies",
           "it still runs, and could mix other messages into this cluster's topics",
@@ -218,7 +218,7 @@ public record MirrorEdits(Mirror mirror, NodeQueries nodeQueries, Findings findi
     }
   }
 
-  private boolean copiesMore(MirrorRecord stored, MirrorConnector connector) {
+  private boolean changesWhatIsCopied(MirrorRecord stored, MirrorConnector connector) {
     MirrorSelection selection = mirror.selection();
     return !selection.topicsBeyond(connector.over(selection)).isEmpty()
         || !selection.prefix().equals(stored.prefix())
