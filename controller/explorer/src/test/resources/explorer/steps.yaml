@@ -37,6 +37,7 @@
     - {kafka/properties/log.retention.hours: 24}
     - {kafka/plugins: [{file: "<artifact:org.jspecify:jspecify:1.0.0>"}]}
 - name: broker that cannot start
+  alone: true
   edits:
     - {kafka/heap: 900g}
     - {kafka/jvm_options: ["-XX:+NoSuchOption"]}
@@ -55,6 +56,7 @@
   edits:
     - {kafka/restart: rack, /hosts/node1/kafka/rack: a, /hosts/node2/kafka/rack: a, /hosts/node3/kafka/rack: b}
 - name: identity
+  alone: true
   edits:
     - {/hosts/<host>/kafka/id: 7}
     - {/cluster: other}
@@ -66,6 +68,7 @@
     - {kafka/combined: true}
     - {kafka/properties/delete.topic.enable: false}
 - name: wrong address
+  alone: true
   when: ["!/hosts/node4"]
   edits: [{/hosts/<host>/address: <node4>}]
 - name: rename
@@ -95,6 +98,7 @@
     - {kafka-controller/jvm_options: [-Xss768k]}
     - {kafka-controller/properties/num.io.threads: 2}
 - name: controller place
+  alone: true
   when: [kafka-controller]
   edits:
     - {/hosts/<host>/kafka-controller/data_dir: /data/controller}
@@ -110,6 +114,7 @@
     - {zookeeper/properties/maxClientCnxns: 80}
     - {zookeeper/version: 3.8.4, zookeeper/archive: "<zookeeper:3.8.4>"}
 - name: ZooKeeper place
+  alone: true
   when: [zookeeper]
   edits:
     - {zookeeper/data_dir: /data/zookeeper}
@@ -123,14 +128,17 @@
   when: [zookeeper, "!security"]
   edits: [{zookeeper/dynamic_reconfig: true}]
 - name: begin the migration
+  alone: true
   weight: 3
   when: [kafka/metadata=zookeeper]
   part: migrating
 - name: leave the migration
+  alone: true
   weight: 8
   when: [kafka/metadata=migrating]
   edits: [{kafka/metadata: zookeeper}, {kafka/metadata: kraft}]
 - name: upgrade to Kafka 4
+  alone: true
   weight: 8
   when: [kafka/metadata=kraft, zookeeper, "!/hosts/node4"]
   part: kraft
@@ -140,10 +148,12 @@
 
 # Security
 - name: begin encryption
+  alone: true
   when: ["!security", "!kafka-connect"]
   part: tls
   edits: [{security/encryption: both}, {security/encryption: required}]
 - name: encryption
+  alone: true
   when: [security]
   edits:
     - {security/encryption: both}
@@ -238,7 +248,8 @@
   edits: [{kafka-connect/mirrors: null}]
   commands: [remove --mirror east]
 - name: failover
-  weight: 5
+  weight: 10
+  after: 8
   when: [kafka-connect/mirrors/east]
   commands: [failover east, failover east, failover east --gone]
 

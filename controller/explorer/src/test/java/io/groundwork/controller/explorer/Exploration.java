@@ -59,6 +59,8 @@ final class Exploration {
         Operator operator = begin(world);
         failedStarts.remove(world);
         BooleanSupplier goesOn = () -> !operator.hasFailedOver() && hasTime.getAsBoolean();
+        Step opening = generator.manyEdits(operator.present(), operator::isAcceptedByPlan);
+        takeAndCount(operator, opening, world, steps, coverage);
         while (steps.size() < STEPS && goesOn.getAsBoolean()) {
           takeAndCount(
               operator, generator.next(steps, operator.inventories()), world, steps, coverage);

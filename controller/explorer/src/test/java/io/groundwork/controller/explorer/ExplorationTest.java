@@ -133,6 +133,37 @@ class ExplorationTest {
   }
 
   @Test
+  void theFirstInstallCarriesManyEditsButNoneThatWasRefused() throws Exception {
+    InventoryVersion first = World.named("standby-tls").inventory();
+    List<InventoryVersion> reviewed = new ArrayList<>();
+
+    Step step =
+        new StepGenerator(6, new Coverage(results))
+            .manyEdits(
+                first,
+                edited ->
+                    reviewed.add(edited) && edited.at("security").equals(first.at("security")));
+
+    assertThat(reviewed).anyMatch(each -> !each.at("security").equals(first.at("security")));
+    assertThat(step.edits().keySet())
+        .hasSizeGreaterThan(3)
+        .noneMatch(path -> path.startsWith("security"));
+    assertThat(step.toString()).doesNotContain("<host>", "<number>");
+  }
+
+  @Test
+  void aFailoverDoesNotEndASequenceThatHasJustBegun() throws Exception {
+    StepGenerator generator = new StepGenerator(7, new Coverage(results));
+    List<InventoryVersion> standby = World.named("standby").installs();
+    List<Step> late = Collections.nCopies(9, Yaml.parse("{kind: stop}", Step.class));
+
+    assertThat(Stream.generate(() -> generator.next(List.of(), standby).kind()).limit(200))
+        .doesNotContain("failover");
+    assertThat(Stream.generate(() -> generator.next(late, standby).kind()).limit(200))
+        .contains("failover");
+  }
+
+  @Test
   void goingBackRestoresTheEarlierInventoryExactly() {
     InventoryVersion from = World.named("standby-tls").inventory();
     InventoryVersion to = World.named("migration").inventory();

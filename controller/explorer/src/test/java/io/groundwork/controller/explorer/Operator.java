@@ -63,6 +63,10 @@ final class Operator {
     return hasFailedOver;
   }
 
+  boolean isAcceptedByPlan(InventoryVersion inventory) throws IOException {
+    return run(inventory, "plan").exit() <= 2;
+  }
+
   /** Takes a step, and returns its outcome in a few words. */
   String take(Step step) throws IOException, InterruptedException {
     if (needsRecoveryBefore(step)) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.explorer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,8 @@ final class StepGenerator {
   static final String GO_BACK = "go back";
   static final String WRONG_VALUE = "wrong value";
 
+  private static final String MANY_EDITS = "many edits";
+  private static final int EDITS_AT_ONCE = 10;
   private static final int NEW_PAIR_FACTOR = 20;
   private static final List<String> HOSTS = List.of("node1", "node2", "node3");
   private static final JsonNode WRONG_VALUES =
@@ -23,6 +26,11 @@ final class StepGenerator {
   private static final List<Fault.Type> INTERRUPTIONS =
       List.of(
           Fault.Type.KILL, Fault.Type.KILL, Fault.Type.KILL, Fault.Type.POWER, Fault.Type.NETWORK);
+
+  /** Decides whether an inventory can be installed. */
+  interface Review {
+    boolean accepts(InventoryVersion inventory) throws IOException;
+  }
 
   private final Random random;
   private final Coverage coverage;
@@ -37,13 +45,36 @@ final class StepGenerator {
         .toList();
   }
 
+  /**
+   * Returns one install with edits of many kinds. An hour has too few steps to try each kind alone
+   * in each world. An edit that the review refuses is dropped, or it would spare all the others.
+   */
+  Step manyEdits(InventoryVersion first, Review review) throws IOException {
+    List<StepKind> kinds = new ArrayList<>(StepKind.ALL);
+    kinds.removeIf(kind -> kind.alone() || !kind.commands().isEmpty());
+    InventoryVersion accepted = first;
+    for (int i = 0; i < EDITS_AT_ONCE; i++) {
+      InventoryVersion present = accepted;
+      kinds.removeIf(kind -> kind.choices(present).isEmpty());
+      if (kinds.isEmpty()) {
+        break;
+      }
+      StepKind kind = draw(kinds, MANY_EDITS);
+      kinds.remove(kind);
+      Step edit = new Step(kind.name(), any(kind.choices(present)), null, null, Map.of());
+      InventoryVersion edited = present.with(withValues(edit, 0).edits());
+      accepted = review.accepts(edited) ? edited : present;
+    }
+    return new Step(MANY_EDITS, first.editsTo(accepted), null, "install", Map.of());
+  }
+
   /** Returns the step after these. The last of the inventories is the present one. */
   Step next(List<Step> before, List<InventoryVersion> inventories) {
     InventoryVersion present = inventories.get(inventories.size() - 1);
     List<StepKind> kinds = new ArrayList<>(StepKind.ALL);
     kinds.add(StepKind.of(GO_BACK, 12, inventories.stream().map(present::editsTo).toList()));
     kinds.add(StepKind.of(WRONG_VALUE, 3, wrongValues(present)));
-    kinds.removeIf(kind -> kind.choices(present).isEmpty());
+    kinds.removeIf(kind -> before.size() < kind.after() || kind.choices(present).isEmpty());
     StepKind kind = draw(kinds, Coverage.lastKind(before));
 
     String run = kind.commands().isEmpty() ? commandAfterEdit(present) : any(kind.commands());
@@ -56,12 +87,16 @@ final class StepGenerator {
       // Most runs have few events, so early ones are more likely.
       fault = new Fault(any(INTERRUPTIONS), any(HOSTS), 1 + random.nextInt(1 + random.nextInt(40)));
     }
-    String step =
-        Yaml.text(new Step(kind.name(), edits(kind, kinds, present), fault, run, kind.then()));
+    return withValues(
+        new Step(kind.name(), edits(kind, kinds, present), fault, run, kind.then()), before.size());
+  }
+
+  private Step withValues(Step step, int stepsBefore) {
     // Groundwork itself raises the renewal of a user who returns, so the numbers leave room for
     // that.
-    String number = String.valueOf(10 * (before.size() + 1));
-    return Yaml.parse(step.replace("<host>", any(HOSTS)).replace("<number>", number), Step.class);
+    String number = String.valueOf(10 * (stepsBefore + 1));
+    return Yaml.parse(
+        Yaml.text(step).replace("<host>", any(HOSTS)).replace("<number>", number), Step.class);
   }
 
   /** Returns an install of another inventory. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 record StepKind(
     String name,
     int weight,
+    boolean alone,
+    int after,
     List<String> when,
     @Nullable String part,
     List<Map<String, JsonNode>> edits,
@@ -31,7 +33,7 @@ record StepKind(
 
   /** Returns a kind whose edits are computed. */
   static StepKind of(String name, int weight, List<Map<String, JsonNode>> edits) {
-    return new StepKind(name, weight, null, null, edits, null, null, null);
+    return new StepKind(name, weight, false, 0, null, null, edits, null, null, null);
   }
 
   private static Map<String, JsonNode> afterPart(
