@@ -193,7 +193,7 @@ public final class ChangeReview {
 
   /** Records the data directories and hosts that a change has left, once it is carried out. */
   public void recordData() {
-    records().recordData();
+    records().recordData(requirePassed());
   }
 
   /** Updates the hosts' records of their cluster, once the removal has been carried out. */

@@ -198,19 +198,22 @@ final class ClusterRecords {
    *
    * @param further other records by host, which are written in the same request
    */
-  void write(ClusterPlan plan, List<Map<String, Resource>> further) {
+  void write(ClusterPlan plan, UncheckedDisks disks, List<Map<String, Resource>> further) {
     PlanContext hosts = plan.planContext();
     Set<String> selected = context.scope().selectedComponents();
     // A host that joins a renamed cluster gets the name that the others have.
     String common = otherNames.values().stream().findFirst().orElse(name);
     Map<String, Resource> changes = new TreeMap<>();
-    Set<String> named = new TreeSet<>();
     for (String host : plan.itemsByHost().keySet()) {
       Host described = Objects.requireNonNull(hosts.inventory().hosts().get(host));
       ClusterRecord old = ClusterRecord.of(hosts.facts(described));
       Map<String, List<String>> marks = new TreeMap<>(old == null ? Map.of() : old.marks());
       marks.keySet().removeIf(key -> selected.contains(component(key)));
-      ClusterRecord.marksOf(context.runInputs().components(), hosts, host)
+      disks
+          .leaveOut(
+              host,
+              ClusterRecord.marksOf(context.runInputs().components(), hosts, host),
+              old == null ? Map.of() : old.marks())
           .forEach(
               (key, values) -> {
                 if (old == null || selected.contains(component(key))) {
@@ -222,13 +225,18 @@ final class ClusterRecords {
       if (!record.equals(old)) {
         changes.put(host, record.file());
       }
-      if (old != null && old.name().equals(formerName) && !old.name().equals(own)) {
-        named.add(host);
-      }
     }
     apply(Stream.concat(Stream.of(changes), further.stream()).toList());
-    named.forEach(
-        host -> context.note(host, "", "the cluster " + formerName + " is now called " + name));
+  }
+
+  void reportNewName(ClusterPlan plan) {
+    for (String host : new TreeSet<>(plan.itemsByHost().keySet())) {
+      ClusterRecord old =
+          ClusterRecord.of(plan.planContext().facts().getOrDefault(host, Facts.NONE));
+      if (old != null && old.name().equals(formerName) && !old.name().equals(name)) {
+        context.note(host, "", "the cluster " + formerName + " is now called " + name);
+      }
+    }
   }
 
   /**

@@ -65,7 +65,7 @@ final class HostRecords {
    *
    * @param target stays as it is recorded until its removal is complete
    */
-  Map<String, Resource> installing(ClusterPlan plan, Target target) {
+  Map<String, Resource> installing(ClusterPlan plan, Target target, UncheckedDisks disks) {
     Set<String> leaving = command == ChangingCommand.REMOVE_HOST ? target.hosts() : Set.of();
     PlanContext hosts = plan.planContext();
     planned = plan.itemsByHost().keySet();
@@ -75,7 +75,15 @@ final class HostRecords {
       InstalledHost old = record.find(inventory, host).orElse(null);
       ClusterRecord own = ClusterRecord.of(hosts.facts().getOrDefault(host.name(), Facts.NONE));
       if (!leaving.contains(host.name()) && (isPlanned || (old == null && own != null))) {
-        InstalledHost listed = InstalledHost.listed(context, hosts, host);
+        InstalledHost all = InstalledHost.listed(context, hosts, host);
+        Map<String, List<String>> recorded =
+            old != null ? old.marks() : own != null ? own.marks() : Map.of();
+        InstalledHost listed =
+            new InstalledHost(
+                all.name(),
+                all.address(),
+                all.roles(),
+                disks.leaveOut(host.name(), all.marks(), recorded));
         if (old == null) {
           old = own == null ? listed : listed.withMarks(own.marks());
         }

@@ -28,9 +28,11 @@ record RunRecords(
       further.add(history.records(change.plan()));
       further.add(data.begin(change.plan(), review));
       cluster.apply(List.of(hosts.reinstalled(change.plan())));
-      cluster.write(change.plan(), further);
+      UncheckedDisks disks = UncheckedDisks.of(change.plan());
+      cluster.write(change.plan(), disks, further);
+      cluster.reportNewName(change.plan());
       // A host that the others list before it has any record would look reinstalled.
-      cluster.apply(List.of(hosts.installing(change.plan(), target)));
+      cluster.apply(List.of(hosts.installing(change.plan(), target, disks)));
     }
   }
 
@@ -38,7 +40,11 @@ record RunRecords(
     cluster.apply(List.of(data.forget(lost)));
   }
 
-  void recordData() {
+  void recordData(IntendedChange change) {
+    if (!UncheckedDisks.of(change.plan()).equals(UncheckedDisks.NONE)) {
+      cluster.write(change.plan(), UncheckedDisks.NONE, List.of());
+      cluster.apply(List.of(hosts.installing(change.plan(), target, UncheckedDisks.NONE)));
+    }
     cluster.apply(List.of(data.pending(), hosts.installed()));
   }
 
