@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.system.HostsText;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.engine.FakeSession;
@@ -78,6 +79,20 @@ class InstalledHostsTest extends HostRecordScenario {
 
     hosts.run(ChangingCommand.INSTALL);
 
+    assertThat(names("b")).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void theFirstRecordKeepsAHostThatAnOlderReleaseHasInstalled() {
+    String names = HostsText.BEGIN + "\na.test a\nd.test d\n" + HostsText.END;
+    hosts.run.nodes.values().forEach(node -> node.facts.file("/etc/hosts#", names));
+
+    hosts.run.only = List.of("runtime");
+    hosts.run(ChangingCommand.INSTALL);
+    assertThat(names("b")).containsExactly("a", "b", "c", "d");
+
+    hosts.run.only = List.of();
+    hosts.run(ChangingCommand.INSTALL);
     assertThat(names("b")).containsExactly("a", "b", "c");
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the hosts' copies of {@link InstalledHosts} up to date during one run. */
@@ -69,7 +70,7 @@ final class HostRecords {
     Set<String> leaving = command == ChangingCommand.REMOVE_HOST ? target.hosts() : Set.of();
     PlanContext hosts = plan.planContext();
     planned = plan.itemsByHost().keySet();
-    InstalledHosts next = record;
+    InstalledHosts next = record.serial() == 0 ? withUnlistedHosts() : record;
     for (Host host : hosts.inventory().hosts().values()) {
       boolean isPlanned = planned.contains(host.name());
       InstalledHost old = record.find(inventory, host).orElse(null);
@@ -93,6 +94,16 @@ final class HostRecords {
       }
     }
     return onPlannedHosts(next);
+  }
+
+  /** The first record keeps the hosts that only /etc/hosts names, which the run may rewrite. */
+  private InstalledHosts withUnlistedHosts() {
+    Set<String> absent = new TreeSet<>(inventory.hosts().keySet());
+    absent.removeAll(facts.keySet());
+    PlanContext reached = new PlanContext(inventory, Map.copyOf(facts), Map.of(), absent);
+    List<InstalledHost> all = new ArrayList<>(record.hosts());
+    all.addAll(new UnlistedHosts(context, command).of(reached, record));
+    return new InstalledHosts(0, all);
   }
 
   /**
