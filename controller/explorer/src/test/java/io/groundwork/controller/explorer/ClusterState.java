@@ -30,9 +30,11 @@ record ClusterState(Set<String> lines) {
               "/zoo.cfg.dynamic",
               " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));
 
-  /** What a missing line of the inventory never deletes. */
+  /** What a missing line of the inventory, or another release, never deletes. */
   private static final Pattern STAYS =
-      Pattern.compile("^kafka (topic|quota|acl User:connect-)|/etc/kafka-connect/secrets/");
+      Pattern.compile(
+          "^kafka (topic|quota|acl User:connect-)|/etc/kafka-connect/secrets/|/limits.d/"
+              + "|/(log4j.properties|log4j2.yaml|metrics.yaml|logback.xml) ");
 
   private static final Pattern ROLE =
       Pattern.compile("(node\\d) .*?[ /](kafka-controller|kafka-connect|kafka|zookeeper)[ /.].*");
