@@ -14,8 +14,16 @@ import java.util.List;
  */
 public record Symptoms(boolean isHealthy, String state, String logText, List<Section> sections) {
 
+  /** The state of a unit that has no file, after its name. */
+  static final String NO_UNIT = "unknown to systemd";
+
   public Symptoms {
     sections = List.copyOf(sections);
+  }
+
+  /** Checks whether the service is not installed. */
+  public boolean lacksUnit() {
+    return state.contains(NO_UNIT);
   }
 
   /** A text with its heading. */

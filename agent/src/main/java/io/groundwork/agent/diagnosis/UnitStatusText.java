@@ -70,7 +70,7 @@ record UnitStatusText(String unit, Map<String, String> values) {
   String describe() {
     String load = get("LoadState");
     if (!load.isEmpty() && !load.equals("loaded")) {
-      return unit + " " + (load.equals("not-found") ? "unknown to systemd" : load);
+      return unit + " " + (load.equals("not-found") ? Symptoms.NO_UNIT : load);
     }
     String sub = get("SubState");
     String active = get("ActiveState");

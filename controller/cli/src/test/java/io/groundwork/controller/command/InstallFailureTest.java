@@ -112,6 +112,20 @@ class InstallFailureTest extends InstallScenario {
   }
 
   @Test
+  void aMemberThatWasNeverInstalledIsNotBlamedOnItsLog() {
+    markAllMissing();
+    quorum.set(new Verdict.NotYet("two of three"));
+    Symptoms absent = new Symptoms(false, "keeper.service unknown to systemd", "", List.of());
+    scenario.nodes.get("a").symptoms.put("keeper.service", absent);
+    install();
+    assertThat(scenario.events(Event.GateChecked.class))
+        .filteredOn(gate -> gate.gate().equals("quorum"))
+        .singleElement()
+        .asString()
+        .contains("not installed on this host", "without --limit");
+  }
+
+  @Test
   void aFullDiskEndsTheWaitForAGate() {
     scenario.nodes.get("a").disks =
         List.of(new Answer.Disk("/data", "/mnt", 1 << 30, 0, 0, 0, true));

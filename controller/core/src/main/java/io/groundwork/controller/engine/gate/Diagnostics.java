@@ -164,6 +164,15 @@ final class Diagnostics {
 
   /** Describes a failure for which the log has no error. */
   private static Reason unknown(String host, Symptoms symptoms) {
+    if (symptoms.lacksUnit()) {
+      return new Reason(
+          host,
+          symptoms.state(),
+          "",
+          "the service is not installed on this host",
+          "Run install without --limit and --only.",
+          "");
+    }
     boolean hasNoSymptoms = symptoms.state().isEmpty() && symptoms.logText().isBlank();
     return symptoms.isHealthy() || hasNoSymptoms
         ? new Reason(host, symptoms.state(), "", "", "", "")

@@ -49,6 +49,9 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
       NodeQueries nodeQueries,
       Findings findings) {
     new EncryptionScope(planContext, isInRun).checkOmittedBrokers(findings);
+    Ensemble.of(planContext)
+        .map(ensemble -> new OmittedNewMembers(planContext, ensemble, isInRun))
+        .ifPresent(members -> members.check(drifted.keySet(), findings));
   }
 
   private static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {

@@ -2,12 +2,16 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,6 +79,31 @@ class MembershipChangeTest {
     threeMembersRunning();
     assertThat(stages()).isEmpty();
     assertThat(errors()).isEmpty();
+  }
+
+  private List<String> errorsOfRunOn(String... hosts) {
+    Findings findings = new Findings();
+    component
+        .liveChecks(cluster.planContext())
+        .checkDependants(
+            Map.of(cluster.file("/etc/zookeeper/zoo.cfg", "zookeeper", hosts[0]), Drift.NONE),
+            (name, host) -> List.of(hosts).contains(host),
+            (host, query) -> new Answer.Failure("refused", false),
+            findings);
+    return findings.all().stream().map(Finding::seen).toList();
+  }
+
+  @Test
+  void aNewMemberMustBeInTheRunThatListsIt() {
+    cluster.remove("/hosts/node5");
+    assertThat(errorsOfRunOn("node3")).as("a new ensemble").isEmpty();
+
+    threeMembersRunning();
+    assertThat(errorsOfRunOn("node3")).singleElement().asString().contains("adds node4");
+    assertThat(errorsOfRunOn("node4")).isEmpty();
+
+    running(4, list(1, 2, 3, 4), list(1, 2, 3, 4));
+    assertThat(errorsOfRunOn("node3")).isEmpty();
   }
 
   @Test
