@@ -62,6 +62,9 @@ public final class ControllerPhases {
     List<Gate> gates = new ArrayList<>();
     controllers.separate().forEach(c -> gates.add(new ControllerServing(controllers, c)));
     controllers.separate().forEach(c -> MetricsEndpoint.addGate(c.host(), NAME, gates));
+    if (startsTogether()) {
+      gates.add(new ActiveController(controllers));
+    }
     List<Phase> phases =
         TarballService.phases(
             NAME,
@@ -72,6 +75,14 @@ public final class ControllerPhases {
                     new UnlistedVoters(controllers).gate(planContext).stream(), Stream.of(join()))
                 .toList());
     return Plugins.addTo(phases, planContext);
+  }
+
+  /**
+   * Checks whether all are first controllers. Each then waits for the others before it is recorded
+   * as a voter, or the next run would take one that was not formatted yet for a lost one.
+   */
+  private boolean startsTogether() {
+    return controllers.all().stream().allMatch(each -> storageFormat.isFirst(planContext, each));
   }
 
   /**
@@ -99,7 +110,9 @@ public final class ControllerPhases {
       resources.put(controller.name(), own);
     }
     List<Gate> gates = new ArrayList<>();
-    gates.add(new ActiveController(controllers));
+    if (!startsTogether()) {
+      gates.add(new ActiveController(controllers));
+    }
     controllers.separate().forEach(c -> gates.add(new PortAnswersFromPeers(planContext, c)));
     return new Phase(NAME, "Join", resources).withGates(gates);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaStorage;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.HashSet;
@@ -42,6 +43,22 @@ class FirstInstallationTest {
                         "--initial-controllers 3000@10\\.77\\.0\\.11:9093:\\S{22},"
                             + "3001@10\\.77\\.0\\.12:9093:\\S{22},"
                             + "3002@10\\.77\\.0\\.13:9093:\\S{22}"));
+  }
+
+  private static List<String> phasesThatWaitForAllVoters(PlanContextBuilder cluster) {
+    return cluster.phases(CONTROLLER).stream()
+        .filter(phase -> phase.gates().stream().anyMatch(ActiveController.class::isInstance))
+        .map(Phase::title)
+        .toList();
+  }
+
+  @Test
+  void noFirstControllerIsRecordedAsAVoterBeforeAllRun() {
+    assertThat(phasesThatWaitForAllVoters(cluster)).containsExactly("Start");
+    assertThat(
+            phasesThatWaitForAllVoters(
+                Kafka4Install.complete().addKafka4Node(4, "[kafka-controller]")))
+        .containsExactly("Join");
   }
 
   @Test
