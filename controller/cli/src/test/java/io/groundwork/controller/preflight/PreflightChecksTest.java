@@ -12,6 +12,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.shared.check.LoopbackName;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -274,6 +275,16 @@ class PreflightChecksTest {
             "W node1 other-installs: /etc/systemd/system/kafka.service was not written by"
                 + " Groundwork",
             "W node1 other-installs: /opt/kafka_2.12 was not installed by Groundwork");
+  }
+
+  @Test
+  void aControllerThatHasLostItsRoleIsNoForeignInstallation() {
+    for (String host : List.of("node1", "node2")) {
+      conditions.get(host).process("kafka", "kafka.Kafka", 9, "kafka-controller.service");
+    }
+    cluster.facts("node1").file(ServiceStartRecord.path("kafka-controller.service"), "[Service]");
+
+    assertThat(findings()).singleElement().asString().startsWith("E node2 other-installs");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,7 +123,7 @@ public final class PreflightChecks {
       List<ForeignInstallation> meant =
           condition.foreignInstallations().stream()
               .filter(foreignInstallation -> host.has(foreignInstallation.component()))
-              .filter(foreignInstallation -> !isOurs(host, foreignInstallation, condition))
+              .filter(foreignInstallation -> !isOurs(host, facts, foreignInstallation, condition))
               .filter(foreignInstallation -> !isAdopted(facts, foreignInstallation))
               .toList();
       meant.forEach(foreignInstallation -> report(check, foreignInstallation));
@@ -132,17 +133,17 @@ public final class PreflightChecks {
     }
 
     /**
-     * Checks whether a process belongs to Groundwork: it runs in the unit of a component of the
-     * host, and Groundwork wrote the unit file. Several components can run the same software, such
-     * as kafka and kafka-controller.
+     * Checks whether a process belongs to Groundwork: it runs in the unit of a component that the
+     * host has or had, and Groundwork wrote the unit file. Several components can run the same
+     * software, such as kafka and kafka-controller.
      */
     private static boolean isOurs(
-        Host host, ForeignInstallation foreignInstallation, Condition condition) {
+        Host host, Facts facts, ForeignInstallation foreignInstallation, Condition condition) {
       String unit = foreignInstallation.unit();
       return foreignInstallation.kind().equals("process")
-          && host.settings().keySet().stream()
-              .filter(component -> component.startsWith(foreignInstallation.component()))
-              .anyMatch(component -> unit.equals(component + ".service"))
+          && unit.startsWith(foreignInstallation.component())
+          && (host.has(unit.replaceFirst("\\.service$", ""))
+              || facts.files().containsKey(ServiceStartRecord.path(unit)))
           && condition.foreignInstallations().stream()
               .noneMatch(t -> t.location().equals(OURS + unit));
     }
