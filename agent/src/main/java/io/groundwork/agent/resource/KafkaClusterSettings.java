@@ -69,7 +69,10 @@ public record KafkaClusterSettings(
       String value = present.getOrDefault(wanted.getKey(), unknown);
       boolean kept = initial.containsKey(wanted.getKey()) && present.containsKey(wanted.getKey());
       if (!kept && !value.equals(wanted.getValue())) {
-        boolean isRaised = wanted.getKey().equals(METADATA) && present.containsKey(METADATA);
+        boolean isRaised =
+            wanted.getKey().equals(METADATA)
+                && present.containsKey(METADATA)
+                && Integer.parseInt(value) < Integer.parseInt(wanted.getValue());
         String closes = isRaised ? " (" + consequence + ")" : "";
         drift.add(new Difference(wanted.getKey(), value, wanted.getValue() + closes));
       }

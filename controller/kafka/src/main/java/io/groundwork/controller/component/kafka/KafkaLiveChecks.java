@@ -30,6 +30,7 @@ import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
+import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.PropertyClasses;
 import io.groundwork.controller.component.kafka.process.TakeoverValues;
 import io.groundwork.controller.component.kafka.topics.RetentionChange;
@@ -63,7 +64,9 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
           .ifPresent(
               brokers -> {
                 new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
-
+                if (brokers.isServing(planContext)) {
+                  FeatureDowngrade.checkSetting(brokers, nodeQueries, findings);
+                }
                 TopicIdCheck.check(brokers, nodeQueries, findings);
                 new FormerBrokerValues(planContext, brokers).check(nodeQueries, findings);
               });

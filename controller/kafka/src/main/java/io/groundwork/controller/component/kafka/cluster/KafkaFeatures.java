@@ -5,6 +5,8 @@ import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The features that each Kafka release switches on. A cluster keeps its features when the software
  * is upgraded, so that it can still be downgraded; they are raised in a second step.
  *
- * <p>Source: {@code kafka-features.sh version-mapping --release-version} of Kafka 4.4.0.
+ * <p>Source: {@code kafka-features.sh version-mapping --release-version} and {@code
+ * MetadataVersion} of Kafka 4.4.0.
  */
 public final class KafkaFeatures {
   /** The feature that older software must know in order to run in the cluster. */
@@ -28,6 +31,9 @@ public final class KafkaFeatures {
   private static final NavigableMap<Integer, String> KAFKA_3 =
       new TreeMap<>(
           Map.of(7, "3.3", 8, "3.4", 11, "3.5", 14, "3.6", 19, "3.7", 20, "3.8", 21, "3.9"));
+
+  /** The levels of Kafka 4 that change the metadata's records. Kafka never goes back past one. */
+  private static final Set<Integer> WITH_NEW_RECORDS = Set.of(23, 30, 32, 33);
 
   private static final Map<String, Map<String, String>> LEVELS = new LinkedHashMap<>();
 
@@ -62,6 +68,13 @@ public final class KafkaFeatures {
   /** Returns the levels of a release by the name of the feature; null if it is unknown. */
   public static @Nullable Map<String, String> levels(Version release) {
     return LEVELS.get(ServiceStartRecord.majorMinor(release).toString());
+  }
+
+  /** Checks whether Kafka refuses to go from a level of the metadata to that of a release. */
+  public static boolean isPast(int metadata, Version release) {
+    int wanted =
+        Integer.parseInt(Objects.requireNonNull(levels(release)).getOrDefault(METADATA, "0"));
+    return WITH_NEW_RECORDS.stream().anyMatch(level -> wanted < level && level <= metadata);
   }
 
   /** Returns the first release that knows a level of the metadata; null if none does. */

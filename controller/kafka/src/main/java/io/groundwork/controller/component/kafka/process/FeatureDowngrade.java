@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.process;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -42,17 +43,12 @@ public final class FeatureDowngrade {
     }
     Brokers brokers = cluster.get();
     Version wanted = oldest(brokers);
-    boolean isOlder =
-        brokers.launches().stream()
-            .map(Launch::version)
-            .map(ServiceStartRecord::majorMinor)
-            .anyMatch(running -> running.compareTo(wanted) > 0);
     boolean leavesKafka3 =
         KafkaSettings.isKafka4(wanted)
             && brokers.all().get(0).settings().adopted()
             && brokers.launches().stream()
                 .noneMatch(launch -> KafkaSettings.isKafka4(launch.version()));
-    if (!isOlder && !leavesKafka3) {
+    if (!runsNewerThan(brokers, wanted) && !leavesKafka3) {
       return List.of();
     }
     QueryResult<ClusterAnswer.Settings> settings =
@@ -89,6 +85,37 @@ public final class FeatureDowngrade {
                     + wanted,
                 "older software does not know these features, and would stop at its start",
                 "Set components.kafka.version to " + release + ".0 or later, with its archive."));
+  }
+
+  /** Refuses lower features than Kafka would go back to. It asks only if newer software runs. */
+  public static void checkSetting(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    Version wanted = brokers.all().get(0).settings().features();
+    if (wanted == null || !runsNewerThan(brokers, ServiceStartRecord.majorMinor(wanted))) {
+      return;
+    }
+    int level =
+        nodeQueries
+            .ask(
+                brokers.queryHost(),
+                new KafkaQuery.ClusterSettings(brokers.servers(), FEATURES_MILLIS))
+            .mapOrElse(settings -> settings.level(KafkaFeatures.METADATA), 0);
+    if (KafkaFeatures.isPast(level, wanted)) {
+      findings.add(
+          finding(
+              "the cluster uses the features of Kafka "
+                  + KafkaFeatures.releaseWith(level)
+                  + ", but the inventory has features: "
+                  + wanted,
+              "Kafka refuses to lower them, because it might lose metadata",
+              "Remove components.kafka.features, or set it to the cluster's release."));
+    }
+  }
+
+  private static boolean runsNewerThan(Brokers brokers, Version release) {
+    return brokers.launches().stream()
+        .map(Launch::version)
+        .map(ServiceStartRecord::majorMinor)
+        .anyMatch(running -> running.compareTo(release) > 0);
   }
 
   private static Version oldest(Brokers brokers) {

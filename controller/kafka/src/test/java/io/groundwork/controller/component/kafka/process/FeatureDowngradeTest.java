@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -15,6 +16,8 @@ import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks downgrades of a cluster that runs Kafka 4.4.0. */
 class FeatureDowngradeTest {
@@ -69,6 +72,28 @@ class FeatureDowngradeTest {
     assertThat(risks(CONTROLLER))
         .singleElement()
         .satisfies(e -> assertThat(e.seen()).endsWith("cannot be read: no answer in time"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"33, 4.2, 1", "33, 4.3, 1", "30, 4.2, 1", "29, 4.0, 0", "29, 4.2, 0", "29, 4.3, 0"})
+  void lowerFeaturesAreRefusedIfKafkaWouldRefuseThem(int level, String wanted, int errors) {
+    cluster.set("/components/kafka/features", "'" + wanted + "'");
+    features(level);
+    Findings findings = new Findings();
+
+    PlanContextBuilder.component(BROKER)
+        .liveChecks(cluster.planContext())
+        .checkEdits(
+            (host, query) ->
+                query instanceof KafkaQuery.ClusterSettings
+                    ? settings
+                    : new Answer.Failure("refused", false),
+            findings);
+
+    assertThat(findings.all())
+        .filteredOn(each -> each.check().equals("kafka-features"))
+        .hasSize(errors)
+        .allMatch(each -> each.level() == Level.ERROR && each.seen().endsWith(wanted));
   }
 
   @Test
