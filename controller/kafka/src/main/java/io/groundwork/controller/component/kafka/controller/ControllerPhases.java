@@ -110,9 +110,7 @@ public final class ControllerPhases {
       resources.put(controller.name(), own);
     }
     List<Gate> gates = new ArrayList<>();
-    if (!startsTogether()) {
-      gates.add(new ActiveController(controllers));
-    }
+    gates.add(new ActiveController(controllers));
     controllers.separate().forEach(c -> gates.add(new PortAnswersFromPeers(planContext, c)));
     return new Phase(NAME, "Join", resources).withGates(gates);
   }

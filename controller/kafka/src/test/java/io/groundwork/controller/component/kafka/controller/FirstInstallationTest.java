@@ -54,7 +54,7 @@ class FirstInstallationTest {
 
   @Test
   void noFirstControllerIsRecordedAsAVoterBeforeAllRun() {
-    assertThat(phasesThatWaitForAllVoters(cluster)).containsExactly("Start");
+    assertThat(phasesThatWaitForAllVoters(cluster)).containsExactly("Start", "Join");
     assertThat(
             phasesThatWaitForAllVoters(
                 Kafka4Install.complete().addKafka4Node(4, "[kafka-controller]")))
