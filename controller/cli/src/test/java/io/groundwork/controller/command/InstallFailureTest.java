@@ -117,6 +117,7 @@ class InstallFailureTest extends InstallScenario {
     quorum.set(new Verdict.NotYet("two of three"));
     Symptoms absent = new Symptoms(false, "keeper.service unknown to systemd", "", List.of());
     scenario.nodes.get("a").symptoms.put("keeper.service", absent);
+    scenario.limit = List.of("b");
     install();
     assertThat(scenario.events(Event.GateChecked.class))
         .filteredOn(gate -> gate.gate().equals("quorum"))

@@ -163,14 +163,14 @@ final class Diagnostics {
   }
 
   /** Describes a failure for which the log has no error. */
-  private static Reason unknown(String host, Symptoms symptoms) {
-    if (symptoms.lacksUnit()) {
+  private Reason unknown(String host, Symptoms symptoms) {
+    if (symptoms.lacksUnit() && !context.changeableHosts().contains(host)) {
       return new Reason(
           host,
           symptoms.state(),
           "",
           "the service is not installed on this host",
-          "Run install without --limit and --only.",
+          "Run install without --limit.",
           "");
     }
     boolean hasNoSymptoms = symptoms.state().isEmpty() && symptoms.logText().isBlank();

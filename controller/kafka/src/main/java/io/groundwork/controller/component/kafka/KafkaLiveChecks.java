@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
+import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -64,9 +65,6 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
           .ifPresent(
               brokers -> {
                 new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
-                if (brokers.isServing(planContext)) {
-                  FeatureDowngrade.checkSetting(brokers, nodeQueries, findings);
-                }
                 TopicIdCheck.check(brokers, nodeQueries, findings);
                 new FormerBrokerValues(planContext, brokers).check(nodeQueries, findings);
               });
@@ -102,6 +100,10 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       if (drifted.keySet().stream().noneMatch(KafkaTopics.class::isInstance)) {
         StoredSettings.checkUnchangedTopics(planContext, brokers, nodeQueries, findings);
+      }
+      if (drifted.keySet().stream().anyMatch(KafkaClusterSettings.class::isInstance)
+          && brokers.isServing(planContext)) {
+        FeatureDowngrade.checkSetting(brokers, nodeQueries, findings);
       }
       UnmatchedRights.check(planContext, brokers, drifted, nodeQueries, findings);
       LibrdkafkaConfig.warnOfNewPasswords(planContext.inventory(), drifted, findings);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.KafkaClusterSettings;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -83,7 +85,10 @@ class FeatureDowngradeTest {
 
     PlanContextBuilder.component(BROKER)
         .liveChecks(cluster.planContext())
-        .checkEdits(
+        .checkChanges(
+            Map.of(
+                new KafkaClusterSettings("kafka.service", "", Map.of(), Map.of(), Map.of(), ""),
+                Drift.of("metadata.version", "", "")),
             (host, query) ->
                 query instanceof KafkaQuery.ClusterSettings
                     ? settings
