@@ -97,6 +97,17 @@ class InstalledHostsTest extends HostRecordScenario {
   }
 
   @Test
+  void aHostThatWasKnownOnlyByNameGetsItsRolesWhenItIsListedAgain() {
+    InstalledHosts record = new InstalledHosts(1, List.of(InstalledHost.blank("c", "c.test")));
+    hosts.node("a").facts.file(InstalledHosts.EVIDENCE, record.file().content());
+    hosts.run.only = List.of("runtime");
+
+    hosts.run(ChangingCommand.INSTALL);
+
+    assertThat(copy("a").hosts().get(2).roles()).contains("keeper");
+  }
+
+  @Test
   void noHostIsListedBeforeAllHaveTheRecordOfTheirCluster() {
     File record = RunScenario.file(ClusterRecord.PATH);
     hosts.node("a").differs(record, "content");

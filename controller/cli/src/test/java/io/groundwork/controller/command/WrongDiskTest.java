@@ -3,6 +3,10 @@ package io.groundwork.controller.command;
 import static io.groundwork.controller.command.ReviewScenario.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.review.ChangingCommand;
@@ -55,6 +59,19 @@ class WrongDiskTest extends HostRecordScenario {
     hosts.run(ChangingCommand.RESET);
 
     assertThat(hosts.errors()).singleElement().asString().contains("would delete " + DATA);
+  }
+
+  @Test
+  void anEarlierRunWithoutTheDiskDoesNotRecordItsDirectory() {
+    DirectoryState missing =
+        new DirectoryState(new FileSystemId("/", "ext4", "root"), Content.MISSING, 0);
+    hosts.node("a").facts.file(DataEvidence.directory(DATA), missing.text());
+    hosts.run.only = List.of("runtime");
+
+    hosts.run(ChangingCommand.INSTALL);
+
+    assertThat(directoriesOfA()).isEmpty();
+    assertThat(ClusterRecord.of(hosts.node("a").facts.build()).marks()).isEmpty();
   }
 
   @Test

@@ -73,7 +73,7 @@ final class HostRecords {
     InstalledHosts next = record.serial() == 0 ? withUnlistedHosts() : record;
     for (Host host : hosts.inventory().hosts().values()) {
       boolean isPlanned = planned.contains(host.name());
-      InstalledHost old = record.find(inventory, host).orElse(null);
+      InstalledHost old = record.find(inventory, host).filter(each -> !each.isBlank()).orElse(null);
       ClusterRecord own = ClusterRecord.of(hosts.facts().getOrDefault(host.name(), Facts.NONE));
       if (!leaving.contains(host.name()) && (isPlanned || (old == null && own != null))) {
         InstalledHost all = InstalledHost.listed(context, hosts, host);

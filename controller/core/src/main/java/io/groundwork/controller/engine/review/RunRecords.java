@@ -28,7 +28,7 @@ record RunRecords(
       further.add(history.records(change.plan()));
       further.add(data.begin(change.plan(), review));
       cluster.apply(List.of(hosts.reinstalled(change.plan())));
-      UncheckedDisks disks = UncheckedDisks.of(change.plan());
+      UncheckedDisks disks = UncheckedDisks.before(context, change.plan());
       cluster.write(change.plan(), disks, further);
       cluster.reportNewName(change.plan());
       // A host that the others list before it has any record would look reinstalled.
@@ -41,9 +41,10 @@ record RunRecords(
   }
 
   void recordData(IntendedChange change) {
-    if (!UncheckedDisks.of(change.plan()).equals(UncheckedDisks.NONE)) {
-      cluster.write(change.plan(), UncheckedDisks.NONE, List.of());
-      cluster.apply(List.of(hosts.installing(change.plan(), target, UncheckedDisks.NONE)));
+    UncheckedDisks disks = UncheckedDisks.after(context, change.plan());
+    if (!disks.equals(UncheckedDisks.before(context, change.plan()))) {
+      cluster.write(change.plan(), disks, List.of());
+      cluster.apply(List.of(hosts.installing(change.plan(), target, disks)));
     }
     cluster.apply(List.of(data.pending(), hosts.installed()));
   }

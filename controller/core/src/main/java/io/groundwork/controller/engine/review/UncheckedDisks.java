@@ -3,26 +3,48 @@ package io.groundwork.controller.engine.review;
 import static io.groundwork.controller.component.shared.service.ClusterRecord.DIRECTORIES;
 import static io.groundwork.controller.component.shared.service.ClusterRecord.KEPT;
 
+import io.groundwork.agent.node.DirectoryState.Content;
 import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The existing file systems that a plan mounts. Nobody has seen their data yet, which may be
- * another cluster's. A record of a directory on one of them would let {@code --delete-data} delete
- * that.
+ * The existing file systems that a run or a later one mounts. Nobody has seen their data yet, which
+ * may be another cluster's. A record of a directory on one of them would let {@code --delete-data}
+ * delete that.
  *
  * @param mountPoints by host
  */
 record UncheckedDisks(Map<String, List<String>> mountPoints) {
-  static final UncheckedDisks NONE = new UncheckedDisks(Map.of());
-
-  static UncheckedDisks of(ClusterPlan plan) {
+  /** Returns the empty directories of components that the run leaves out: any may get a disk. */
+  static UncheckedDisks after(RunContext context, ClusterPlan plan) {
+    MissingData data = new MissingData(context, plan.planContext());
     Map<String, List<String>> mountPoints = new TreeMap<>();
+    for (Host host : data.reached()) {
+      HostData own = HostData.of(plan.planContext().facts(host));
+      data.declared(host).stream()
+          .filter(each -> !context.selectedComponents().contains(each.component()))
+          .map(each -> each.directory().path())
+          .filter(
+              path -> own.state(path).filter(now -> now.content() != Content.FILLED).isPresent())
+          .forEach(
+              path ->
+                  mountPoints.computeIfAbsent(host.name(), name -> new ArrayList<>()).add(path));
+    }
+    return new UncheckedDisks(mountPoints);
+  }
+
+  /** Returns the same, and the file systems that the plan mounts. */
+  static UncheckedDisks before(RunContext context, ClusterPlan plan) {
+    Map<String, List<String>> mountPoints = new TreeMap<>(after(context, plan).mountPoints);
     for (String host : plan.itemsByHost().keySet()) {
       for (ClusterPlan.Item item : plan.items(host)) {
         if (item.resource() instanceof ExistingDisk disk

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.InstalledHost;
@@ -150,11 +151,16 @@ final class UnlistedHosts {
                 .anyMatch(answer -> answer.isAnswered() || answer.why().contains("refused")));
   }
 
-  /** Returns a host that was reached, and a member if possible: firewalls let members in. */
+  /**
+   * Returns a host that was reached, if possible an installed member: firewalls let it in, and its
+   * /etc/hosts has the others.
+   */
   private Host asker(PlanContext hosts) {
     return hosts.inventory().hosts().values().stream()
         .filter(host -> hosts.facts().containsKey(host.name()))
-        .max(Comparator.comparing(host -> members(host).count()))
+        .max(
+            Comparator.comparing((Host host) -> ClusterRecord.of(hosts.facts(host)) != null)
+                .thenComparing(host -> members(host).count()))
         .orElseThrow();
   }
 
