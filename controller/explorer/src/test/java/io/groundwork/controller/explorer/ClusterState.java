@@ -28,6 +28,7 @@ record ClusterState(Set<String> lines) {
               // lock-out.
               "GROUNDWORK_KEYS=[0-9.]+ |GROUNDWORK_UNIT=",
               "/zoo.cfg.dynamic",
+              " = controller.quorum.bootstrap.servers=",
               " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));
 
   /** What a missing line of the inventory, or another release, never deletes. */
