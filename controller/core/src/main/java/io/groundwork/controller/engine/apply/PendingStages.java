@@ -121,7 +121,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
     if (!context.scope().changeableHosts().containsAll(stage.hosts())) {
       throw new InvalidInputException(
           "--limit",
-          stage.text(),
+          "it excludes hosts of this stage: " + stage.text(),
           "Run the command without --limit: "
               + (stage.tasks().isEmpty()
                   ? "every member must change."
@@ -130,7 +130,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
     if (!stage.phases().stream().map(Phase::component).allMatch(this::isSelected)) {
       throw new InvalidInputException(
           "--only",
-          stage.text(),
+          "it excludes components of this stage: " + stage.text(),
           "Run the command without --only: several components must change together.");
     }
   }
