@@ -11,6 +11,7 @@ import io.groundwork.controller.component.shared.check.ClassesFound;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.component.shared.service.PropertyChange;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,30 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
 
   /** Properties with several spellings. A hand-back is refused if their meaning has changed. */
   private static final String COMPARED_ELSEWHERE = "server\\..*|clientPort|dynamicConfigFile";
+
+  /** Install can drop a member that the inventory lacks, unless the others follow it. */
+  @Override
+  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
+    Ensemble ensemble = Ensemble.of(planContext).orElse(null);
+    if (ensemble == null || !ensemble.unreachable().isEmpty()) {
+      return;
+    }
+    Map<Integer, String> unlisted = VotingViews.now(planContext, ensemble).unlistedMembers();
+    if (unlisted.size() == 1
+        && ensemble.members().stream()
+            .allMatch(member -> SrvrReply.of(member, nodeQueries).mode().equals("follower"))) {
+      unlisted.forEach(
+          (id, address) ->
+              findings.add(
+                  Finding.error(
+                      null,
+                      "zookeeper-members",
+                      "ZooKeeper's leader is member %d at %s, which is not in the inventory"
+                          .formatted(id, address),
+                      "the others cannot drop the member that they follow",
+                      "Put the host back with its role and id, and run groundwork remove --host NAME. Then delete it from the inventory.")));
+    }
+  }
 
   @Override
   public void checkChanges(

@@ -106,6 +106,31 @@ class MembershipChangeTest {
     assertThat(errorsOfRunOn("node3")).isEmpty();
   }
 
+  private List<Finding> errorsOfMembers(String leader) {
+    Findings findings = new Findings();
+    component
+        .liveChecks(cluster.planContext())
+        .checkMembers(
+            (host, query) ->
+                new Answer.Text(host.equals(leader) ? "Mode: leader" : "Mode: follower"),
+            findings);
+    return findings.all();
+  }
+
+  @Test
+  void aMemberMayBeDeletedFromTheInventoryUnlessItLeads() {
+    for (int id = 1; id <= 4; id++) {
+      running(id, list(1, 2, 3, 4), list(1, 2, 3, 4));
+    }
+    cluster.remove("/hosts/node4");
+    cluster.remove("/hosts/node5");
+
+    assertThat(errorsOfMembers("node2")).isEmpty();
+    assertThat(errorsOfMembers("node4"))
+        .singleElement()
+        .satisfies(e -> assertThat(e.seen()).contains("leader is member 4 at 10.77.0.14"));
+  }
+
   @Test
   void theRunningListOverridesANewerFile() {
     threeMembersRunning();
