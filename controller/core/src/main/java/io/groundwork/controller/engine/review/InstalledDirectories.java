@@ -85,7 +85,7 @@ record InstalledDirectories(
       check.error(
           "--delete-data would delete " + others + ", which " + name + " has not used here",
           "it holds files that are not this cluster's",
-          own.isEmpty() ? withoutOwnDirectories(name, installed) : restore(component, own));
+          own.isEmpty() ? adviceWithoutDirectories(name, installed) : restore(component, own));
     } else if (!overlooked.isEmpty()) {
       check.error(
           name + " has data in " + overlooked + ", which the inventory lacks",
@@ -111,7 +111,7 @@ record InstalledDirectories(
             && !installed.has(component.schema().name()));
   }
 
-  private static String withoutOwnDirectories(String component, InstalledHost installed) {
+  private static String adviceWithoutDirectories(String component, InstalledHost installed) {
     return installed.has(component)
         ? "If a wrong disk is mounted there, unmount it. Otherwise finish 'groundwork install' first."
         : "Take " + component + " from this host in the inventory: it is not installed here.";

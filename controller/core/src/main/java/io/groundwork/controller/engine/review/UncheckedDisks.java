@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The existing file systems that a run or a later one mounts. Nobody has seen their data yet, which
- * may be another cluster's. A record of a directory on one of them would let {@code --delete-data}
- * delete that.
+ * Paths whose data Groundwork has not checked, because a disk may still be mounted there. That disk
+ * could hold another cluster's data. Directories at these paths are not recorded yet, since {@code
+ * --delete-data} deletes every recorded directory.
  *
- * @param mountPoints by host
+ * @param mountPoints the paths by host
  */
 record UncheckedDisks(Map<String, List<String>> mountPoints) {
-  /** Returns the empty directories of components that the run leaves out: any may get a disk. */
+  /** Returns what is unchecked after a run: empty directories of components that it leaves out. */
   static UncheckedDisks after(RunContext context, ClusterPlan plan) {
     MissingData data = new MissingData(context, plan.planContext());
     Map<String, List<String>> mountPoints = new TreeMap<>();
@@ -42,7 +42,7 @@ record UncheckedDisks(Map<String, List<String>> mountPoints) {
     return new UncheckedDisks(mountPoints);
   }
 
-  /** Returns the same, and the file systems that the plan mounts. */
+  /** Returns what is unchecked before a run: also the mount points of the disks that it mounts. */
   static UncheckedDisks before(RunContext context, ClusterPlan plan) {
     Map<String, List<String>> mountPoints = new TreeMap<>(after(context, plan).mountPoints);
     for (String host : plan.itemsByHost().keySet()) {
@@ -69,14 +69,14 @@ record UncheckedDisks(Map<String, List<String>> mountPoints) {
         (key, values) ->
             key.endsWith(DIRECTORIES)
                 ? values.stream()
-                    .filter(path -> known.contains(path) || !touch(host, path))
+                    .filter(path -> known.contains(path) || !overlaps(host, path))
                     .toList()
                 : values);
     rest.values().removeIf(List::isEmpty);
     return rest;
   }
 
-  private boolean touch(String host, String path) {
+  private boolean overlaps(String host, String path) {
     return mountPoints.getOrDefault(host, List.of()).stream()
         .anyMatch(
             mount -> PathFileSystem.isWithin(path, mount) || PathFileSystem.isWithin(mount, path));

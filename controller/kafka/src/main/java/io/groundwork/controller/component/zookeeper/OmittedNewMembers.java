@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Refuses a run that gives members a list with a new one, which it does not start. They would need
+ * Refuses a run that adds a member to the server list, but does not start it. The others would need
  * a larger majority without having more votes.
  *
  * @param isInRun whether the run applies a component on a host

@@ -71,7 +71,7 @@ public final class KafkaFeatures {
   }
 
   /** Checks whether Kafka refuses to go from a level of the metadata to that of a release. */
-  public static boolean isPast(int metadata, Version release) {
+  public static boolean refusesDowngrade(int metadata, Version release) {
     int wanted =
         Integer.parseInt(Objects.requireNonNull(levels(release)).getOrDefault(METADATA, "0"));
     return WITH_NEW_RECORDS.stream().anyMatch(level -> wanted < level && level <= metadata);

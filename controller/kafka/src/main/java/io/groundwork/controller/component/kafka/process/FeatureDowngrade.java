@@ -99,7 +99,7 @@ public final class FeatureDowngrade {
                 brokers.queryHost(),
                 new KafkaQuery.ClusterSettings(brokers.servers(), FEATURES_MILLIS))
             .mapOrElse(settings -> settings.level(KafkaFeatures.METADATA), 0);
-    if (KafkaFeatures.isPast(level, wanted)) {
+    if (KafkaFeatures.refusesDowngrade(level, wanted)) {
       findings.add(
           finding(
               "the cluster uses the features of Kafka "
