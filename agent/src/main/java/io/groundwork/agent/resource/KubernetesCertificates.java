@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.CertificateFile;
 import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
+import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,10 +20,13 @@ import java.util.List;
  * servers read some only at their start, so an annotation in their manifests restarts them: that
  * works with every container runtime, and no interruption leaves a server stopped.
  *
+ * <p>A kubelet that has not reached the API server since its start replaces no pod. So it restarts,
+ * too, if a certificate may have expired.
+ *
  * @param days for which all must be valid
  */
 public record KubernetesCertificates(int days) implements Resource {
-  /** Exists from the renewal until the manifests have changed. It is empty. */
+  /** Exists from the renewal until the servers are told to restart. It is empty. */
   public static final String STARTED = RevertContext.RECORDS + "kubernetes-renewal-incomplete";
 
   private static final int LONGEST = 1 << 16;
@@ -35,7 +39,10 @@ public record KubernetesCertificates(int days) implements Resource {
 
   @Override
   public Drift observe(NodeView node) throws IOException {
-    Instant due = Instant.now().plus(Duration.ofDays(days));
+    return driftAt(Instant.now().plus(Duration.ofDays(days)), node);
+  }
+
+  private Drift driftAt(Instant due, NodeView node) throws IOException {
     Drift.Collector drift = new Drift.Collector();
     for (CertificateFile file : CertificateFile.RENEWED) {
       if (node.stat(file.path()) != null) {
@@ -60,6 +67,7 @@ public record KubernetesCertificates(int days) implements Resource {
     for (StaticPodManifest manifest : StaticPodManifest.all(node)) {
       manifests.add(manifest.withRenewal(now));
     }
+    boolean mayHaveExpired = !driftAt(Instant.now(), node).equals(Drift.NONE);
     node.write(STARTED, new byte[0], 0, 0, 0600);
     CommandResult result = node.run(LIMIT, List.of("kubeadm", "certs", "renew", "all"));
     if (!result.ok()) {
@@ -68,6 +76,9 @@ public record KubernetesCertificates(int days) implements Resource {
     for (StaticPodManifest manifest : manifests) {
       byte[] content = manifest.text().getBytes(StandardCharsets.UTF_8);
       node.write(StaticPodManifest.path(manifest.server()), content, 0, 0, 0600);
+    }
+    if (mayHaveExpired) {
+      Systemctl.run(node, "restart", "kubelet.service");
     }
     node.delete(STARTED);
   }

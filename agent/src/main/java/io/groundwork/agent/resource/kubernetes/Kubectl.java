@@ -57,6 +57,11 @@ public final class Kubectl {
         .collect(Collectors.joining("\n"));
   }
 
+  /** Shortens the command line in the error of a kubectl that has run out of time. */
+  public static String withoutOptions(String error) {
+    return error.replaceFirst("^kubectl (?:--\\S+ )*(.*?) --.*( did not finish)", "kubectl $1$2");
+  }
+
   /** Checks whether a line of the output is not a part of the result, but of kubectl's log. */
   public static boolean isLog(String line) {
     return LOG.matcher(line).matches();
