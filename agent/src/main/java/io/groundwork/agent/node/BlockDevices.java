@@ -33,6 +33,10 @@ public final class BlockDevices {
    */
   private static final int FIRST_BYTES = 1 << 20;
 
+  /** In MBR and in GPT. Others, such as the BIOS boot partition, are in use without a signature. */
+  private static final List<String> LINUX_PARTITIONS =
+      List.of("0x83", "0fc63daf-8483-4772-8e79-3d69d8477de4");
+
   private final Path root;
   private final CommandRunner commands;
 
@@ -108,11 +112,17 @@ public final class BlockDevices {
       String type = value(found.output(), "TYPE");
       String table = value(found.output(), "PTTYPE");
       String label = value(found.output(), "LABEL");
-      return "it contains "
-          + (type.isEmpty() ? "a partition table (" + table + ")" : type)
-          + (label.isEmpty() ? "" : " with label " + label);
-    }
-    if (found.exitCode() != NOTHING_FOUND || !found.output().isBlank()) {
+      // For a partition, blkid succeeds also if it finds only the entry in the disk's table.
+      String entry = value(found.output(), "PART_ENTRY_TYPE");
+      if (!type.isEmpty() || !table.isEmpty() || entry.isEmpty()) {
+        return "it contains "
+            + (type.isEmpty() ? "a partition table (" + table + ")" : type)
+            + (label.isEmpty() ? "" : " with label " + label);
+      }
+      if (!LINUX_PARTITIONS.contains(entry)) {
+        return "its partition type " + entry + " is not that of a Linux file system";
+      }
+    } else if (found.exitCode() != NOTHING_FOUND || !found.output().isBlank()) {
       return "blkid cannot read it: " + found.output().strip();
     }
     CommandResult wipefs = commands.run(LIMIT, List.of("wipefs", path));

@@ -99,6 +99,16 @@ class BlockDevicesTest {
   }
 
   @Test
+  void aPartitionWithoutASignatureIsBlankIfItIsForLinux() throws IOException {
+    blkid = new CommandResult(0, "DEVNAME=/dev/vdb\nPART_ENTRY_SCHEME=dos\nPART_ENTRY_TYPE=0x83\n");
+    assertThat(reason()).isEmpty();
+    blkid = new CommandResult(0, "PART_ENTRY_TYPE=21686148-6449-6e6f-744e-656564454649\n");
+    assertThat(reason()).endsWith("is not that of a Linux file system");
+    blkid = new CommandResult(0, "TYPE=xfs\nPART_ENTRY_TYPE=0x83\n");
+    assertThat(reason()).isEqualTo("it contains xfs");
+  }
+
+  @Test
   void aDiskInUseIsNotBlank() throws IOException {
     put(root, "/sys/class/block/vdb/vdb1/partition", "1\n");
     assertThat(reason()).isEqualTo("it has partitions: vdb1");
