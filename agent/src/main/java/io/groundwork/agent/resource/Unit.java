@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A systemd unit file in /etc/systemd/system. systemd is reloaded if it has an older version.
+ * A systemd unit file or drop-in in /etc/systemd/system. systemd is reloaded if it has an older
+ * version.
  *
- * @param name for example kafka.service
+ * @param name for example kafka.service, or rpc-statd.service.d/ports.conf
  * @param content the complete content
  */
 public record Unit(String name, String content) implements Resource {
@@ -29,7 +30,7 @@ public record Unit(String name, String content) implements Resource {
 
   @Override
   public String unit() {
-    return name;
+    return name.replaceFirst("\\.d/.*", "");
   }
 
   @Override
@@ -40,7 +41,7 @@ public record Unit(String name, String content) implements Resource {
   @Override
   public Drift observe(NodeView node) throws IOException {
     List<Difference> differences = new ArrayList<>(file().observe(node).differences());
-    if (node.unit(name).needReload()) {
+    if (node.unit(unit()).needReload()) {
       differences.add(
           new Difference("reload", "systemd has loaded an older version", "the version on disk"));
     }

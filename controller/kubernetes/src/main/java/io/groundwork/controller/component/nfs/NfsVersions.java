@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -27,6 +28,7 @@ final class NfsVersions {
 
   private static final String MOUNTD_UNIT = "nfs-mountd.service";
   private static final String STATD_UNIT = "rpc-statd.service";
+  private static final String DROP_IN = ".d/20-groundwork-versions.conf";
   private static final String RECORD = "/var/lib/groundwork/started/" + NfsHosts.UNIT;
   private static final String MARK = "# Written by Groundwork; changes here are overwritten.\n";
 
@@ -101,7 +103,9 @@ final class NfsVersions {
       // statd sets the port of the kernel's lockd, so it must restart with the server.
       add(files, STATD_UNIT, "[Unit]\nPartOf=" + NfsHosts.UNIT + "\n" + statdText(locks));
     } else if (locks || facts.files().containsKey(STATD_DROP_IN)) {
-      add(files, STATD_UNIT, statdText(locks));
+      // A client has no service of ours, whose start would make systemd read the drop-in.
+      files.add(dropIns(STATD_UNIT));
+      files.add(new Unit(STATD_UNIT + DROP_IN, MARK + statdText(locks)));
     }
     return files;
   }
@@ -149,11 +153,15 @@ final class NfsVersions {
   }
 
   private static void add(List<Resource> files, String unit, String text) {
-    files.add(new Directory("/etc/systemd/system/" + unit + ".d", "root", "root", "0755", false));
+    files.add(dropIns(unit));
     files.add(new File(dropIn(unit), MARK + text, "root", "root", "0644", false));
   }
 
+  private static Directory dropIns(String unit) {
+    return new Directory("/etc/systemd/system/" + unit + ".d", "root", "root", "0755", false);
+  }
+
   private static String dropIn(String unit) {
-    return "/etc/systemd/system/" + unit + ".d/20-groundwork-versions.conf";
+    return "/etc/systemd/system/" + unit + DROP_IN;
   }
 }

@@ -11,6 +11,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.fixture.FakeQueries;
@@ -58,6 +59,11 @@ class NfsClientsTest {
 
   private List<File> dropIns(String host) {
     return cluster.resources("nfs", host).stream()
+        .map(
+            resource ->
+                resource instanceof Unit unit
+                    ? new File(unit.startupFile(), unit.content(), "root", "root", "0644", false)
+                    : resource)
         .filter(resource -> resource instanceof File file && file.path().endsWith("versions.conf"))
         .map(File.class::cast)
         .toList();
@@ -110,6 +116,16 @@ class NfsClientsTest {
         .contains("20050/udp 10.77.0.1", "20051/tcp 10.77.0.1");
     assertThat(openings("other")).isEmpty();
     assertThat(dropIns("other")).isEmpty();
+  }
+
+  @Test
+  void systemdOnAClientReadsTheDropInOfStatd() {
+    versions("[3]");
+
+    assertThat(cluster.resources("nfs", "client"))
+        .filteredOn(Unit.class::isInstance)
+        .extracting(unit -> unit.unit())
+        .containsExactly("rpc-statd.service");
   }
 
   @ParameterizedTest
