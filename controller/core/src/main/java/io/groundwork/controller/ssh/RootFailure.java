@@ -65,6 +65,14 @@ final class RootFailure extends SessionException {
           NodeText.clean(log),
           "Free some space under /var/lib on the node, then run the command again.");
     }
+    if ((said + log).contains("Failed to mark memory page as executable")) {
+      return of(
+          sshTarget,
+          "agent did not start",
+          "the node forbids executable memory, which Java needs",
+          "With SELinux on Debian, run: setsebool -P allow_execmem on. On RHEL and its relatives,"
+              + " run: setsebool -P deny_execmem off");
+    }
     if (said.contains(BootstrapScripts.FAPOLICYD)) {
       return of(
           sshTarget,

@@ -91,6 +91,13 @@ class AgentStarterTest extends SshConnectorScenario {
     assertThat(refusal.nextStep()).contains("/etc/fapolicyd/rules.d").doesNotContain("damaged");
   }
 
+  @Test
+  void aPolicyAgainstExecutableMemoryIsNamed() {
+    sshd.run((command, in, out, err) -> print(out, "Failed to mark memory page as executable") + 1);
+
+    assertThat(refusal(host("key: " + key)).nextStep()).contains("setsebool -P allow_execmem on");
+  }
+
   private SessionException refusalOf(String fields) {
     sshd.run(
         (command, in, out, err) -> {

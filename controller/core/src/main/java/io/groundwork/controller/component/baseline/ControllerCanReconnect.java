@@ -5,6 +5,7 @@ import io.groundwork.agent.guard.RevertTimer;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.resource.SeLinux;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -22,6 +23,8 @@ import java.time.Duration;
  */
 record ControllerCanReconnect(String host, String guard) implements Gate {
   private static final int CONFIRM_MILLIS = 10_000;
+  private static final String DENIALS =
+      ". Look for 'avc: denied' in its journal or audit log; Java needs execmem";
 
   @Override
   public String name() {
@@ -63,7 +66,8 @@ record ControllerCanReconnect(String host, String guard) implements Gate {
               + RevertTimer.SECONDS
               + " s after the change of the "
               + guard
-              + ", so the node has reverted the change completely");
+              + ", so the node has reverted the change completely"
+              + (guard.equals(SeLinux.GUARD) ? DENIALS : ""));
     }
     return new Verdict.NotYet(
         "the change of the "
