@@ -91,10 +91,10 @@ defaults() {
 }
 
 check_settings() {
-  local plain='debian|debian-11|debian-13|glibc-2\.17|glibc-2\.28'
+  local plain='debian|debian-11|debian-13|glibc-2\.17|glibc-2\.28' vm='vm|selinux-vm|arm64-vm'
   [[ ${setting[user]} =~ ^[a-z_][a-z0-9_-]{0,30}$ ]] || die 5 "'${setting[user]}' is not a valid user name" "Use lower-case letters."
   [[ ${setting[ssh-port]} =~ ^[1-9][0-9]{0,4}$ ]] || die 5 "'${setting[ssh-port]}' is not a valid port" "Use 1 to 65535."
-  [[ ${setting[family]} =~ ^(kubernetes(,(kubernetes|kubernetes-vm|vm))*|($plain|rpm|vm)(,($plain|rpm|vm))*)$ ]] ||
+  [[ ${setting[family]} =~ ^(kubernetes(,(kubernetes|kubernetes-vm|vm))*|($plain|rpm|$vm)(,($plain|rpm|$vm))*)$ ]] ||
     die 5 "'${setting[family]}' is not a valid list of families" \
       "Use one of those in lab help, or several of them, separated by commas; or kubernetes, followed by kubernetes-vm or vm."
   if [ -n "${setting[kubernetes-version]}" ]; then

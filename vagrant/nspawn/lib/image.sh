@@ -13,6 +13,8 @@ declare -A family_packages=(
   [vm]=',linux-image-cloud-amd64,initramfs-tools,zstd,udev,chrony,python3,tzdata,nfs-kernel-server,xfsprogs,netbase,conntrack,socat,ethtool,ebtables,iptables'
 )
 family_packages[kubernetes-vm]=${family_packages[vm]}${family_packages[kubernetes]}
+family_packages[selinux-vm]=${family_packages[vm]},selinux-policy-default,policycoreutils,selinux-utils,fapolicyd,lvm2,mdadm,cryptsetup-bin,btrfs-progs,multipath-tools,fdisk
+family_packages[arm64-vm]=,linux-image-cloud-arm64,initramfs-tools,zstd,udev,nfs-kernel-server,netbase
 declare -A family_suite=([debian-11]=bullseye [debian-13]=trixie [glibc-2.28]=bullseye)
 # A family with an old C library starts from a copy of another one's image.
 declare -A family_base=([glibc-2.17]=debian [glibc-2.28]=debian-11)
@@ -67,7 +69,11 @@ image_make() {
     cp -a "$(image_path "${family_base[$1]}")" "$2" && "$recipes/old-glibc" "$2" "${1#glibc-}"
     return
   fi
-  mmdebstrap --mode=root --variant=minbase \
+  local foreign=()
+  # The kernel's package makes an initial file system, which takes minutes with all modules.
+  # shellcheck disable=SC2016 # mmdebstrap fills it in
+  [ "$1" != arm64-vm ] || foreign=(--architectures=arm64 --setup-hook='echo MODULES=list | install -D -m 0644 /dev/stdin "$1/etc/initramfs-tools/conf.d/lab"')
+  mmdebstrap --mode=root --variant=minbase "${foreign[@]}" \
     --include="$packages${family_packages[$1]}${setting[include]:+,${setting[include]}}" \
     --aptopt='Acquire::Languages "none"' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \

@@ -18,7 +18,7 @@ vm_disks() {
   dir=$(node_dir "$1") image=$(image_path "$(node_family "$1")")
   [ ! -f "$dir/disk.img" ] || return 0
   cp --sparse=always "$image/boot/vmlinuz" "$image/boot/initrd.img" "$dir"
-  [ "$(node_family "$1")" = vm ] || cp -a "$(containers_path)/containerd" "$dir/root/var/lib"
+  [ "$(node_family "$1")" != kubernetes-vm ] || cp -a "$(containers_path)/containerd" "$dir/root/var/lib"
   mke2fs -q -F -t ext4 -L root -d "$dir/root" "$dir/disk.img.new" 6G >/dev/null
   truncate -s 2G "$dir/data.img"
   [ -f "$dir/uuid" ] || cat /proc/sys/kernel/random/uuid >"$dir/uuid"
@@ -52,19 +52,25 @@ vm_repository_disk() {
 }
 
 vm_boot() {
-  local dir pid cpus=2 first=system second=data root=/dev/vda
+  local dir pid cpus=2 first=system second=data root=/dev/vda options=console=ttyS0
+  # Without AVX, programs use instructions that are emulated faster.
+  local machine=(qemu-system-x86_64 -machine q35 -cpu 'max,-avx,-avx2')
   dir=$(node_dir "$1")
   [ ! -f "$dir/swapped" ] || first=data second=system root=/dev/vdb
   # One thread emulates all processors, so a second one only costs time. kubeadm requires it of control planes, but not of workers.
-  [ "$(node_family "$1")" != kubernetes-vm ] || cpus=1
+  case $(node_family "$1") in
+    kubernetes-vm) cpus=1 ;;
+    selinux-vm) cpus=1 options+=' security=selinux' ;;
+    arm64-vm) cpus=1 options=console=ttyAMA0 machine=(qemu-system-aarch64 -machine virt -cpu cortex-a57) ;;
+  esac
+  [ ! -f "$dir/kernel-options" ] || options+=" $(<"$dir/kernel-options")"
   group_kill "$(group "$1")"
   tap_up "$1"
   rm -f "$dir/monitor.in" "$dir/monitor.out"
   mkfifo -m 0600 "$dir/monitor.in" "$dir/monitor.out"
-  # Without AVX, programs use instructions that are emulated faster.
-  setsid "$here/lib/in-group" "$(group "$1")" qemu-system-x86_64 -name "$name-$1" -machine q35 -accel tcg,thread=single \
-    -cpu max,-avx,-avx2 -smp "$cpus" -m 2048 -uuid "$(cat "$dir/uuid")" -nodefaults -no-user-config -display none \
-    -kernel "$dir/vmlinuz" -initrd "$dir/initrd.img" -append "root=$root rw console=ttyS0 net.ifnames=0 quiet $kernel_options" \
+  setsid "$here/lib/in-group" "$(group "$1")" "${machine[@]}" -name "$name-$1" -accel tcg,thread=single \
+    -smp "$cpus" -m 2048 -uuid "$(cat "$dir/uuid")" -nodefaults -no-user-config -display none \
+    -kernel "$dir/vmlinuz" -initrd "$dir/initrd.img" -append "root=$root rw $options net.ifnames=0 quiet $kernel_options" \
     -serial stdio -chardev pipe,id=monitor,path="$dir/monitor" -mon chardev=monitor,mode=readline \
     -drive file="$dir/disk.img",if=none,id=system,format=raw,cache=unsafe \
     -drive file="$dir/data.img",if=none,id=data,format=raw,cache=unsafe \
