@@ -39,10 +39,22 @@ END
   on node3 'grep kept /mnt/4/file /mnt/3/file'
 }
 
-# Debian's policy locks the agent out at first.
+is_locked() { on node2 "grep -F :\$(stat -c %i $share/other) /proc/locks"; }
+
+# The server waits for its disk, and the client takes its lock again.
+step_reboot() {
+  on node3 'touch /mnt/3/other; systemd-run flock /mnt/3/other sleep infinity'
+  eventually 150 is_locked
+  ends_with 0 'connected now: node3' reboot --limit node2 --yes
+  eventually 150 is_locked
+  on node2 '! journalctl -b -u nfs-server | grep data-gone'
+  on node3 'grep kept /mnt/4/file /mnt/3/file'
+}
+
+# Debian's policy locks the agent out at first, and denies the ports of NFS version 3.
 step_enforcing() {
-  lab reboot node2
-  want brokers=yes disks="$disks, {device: /dev/disk/by-id/virtio-data-part3, mount: /data}"
+  on node3 'pkill -x flock; pkill -x sleep; umount -l /mnt/3'
+  want brokers=yes versions=4 disks="$disks, {device: /dev/disk/by-id/virtio-data-part3, mount: /data}"
   arm_jdk='' ends_with 4 'node3 .*aarch64' install --yes
   ends_with 3 'the node has reverted the change' install --yes
   on node2 'setsebool -P allow_execmem=on nfs_export_all_rw=on'
@@ -51,21 +63,10 @@ step_enforcing() {
   groundwork plan
 }
 
-is_locked() { on node2 "grep -F :\$(stat -c %i $share/other) /proc/locks"; }
-
-# The client takes its lock again.
-step_reboot() {
-  on node3 'touch /mnt/3/other; systemd-run flock /mnt/3/other sleep infinity'
-  eventually 150 is_locked
-  ends_with 0 'connected now: node3' reboot --limit node2 --yes
-  eventually 150 is_locked
-  on node2 getenforce | grep -x Enforcing
-  on node3 'grep kept /mnt/4/file /mnt/3/file'
-}
-
-# The rules are those of docs/platforms.md.
+# fapolicyd gets the rules with which EL ships it, and then those of docs/platforms.md.
 step_fapolicyd() {
-  on node2 'systemctl start fapolicyd'
+  on node2 'cp /usr/share/fapolicyd/sample-rules/{10,20,21,30,40,41,42,70,72,95}-* /etc/fapolicyd/rules.d; systemctl start fapolicyd'
+  eventually 120 on node2 'journalctl -b -u fapolicyd | grep "Starting to listen"'
   ends_with 4 'fapolicyd runs on the node' check --limit node2
   grep '^allow perm=any' "$vagrant/../docs/platforms.md" |
     on node2 'cat >/etc/fapolicyd/rules.d/35-groundwork.rules; fagenrules --load && systemctl restart fapolicyd'

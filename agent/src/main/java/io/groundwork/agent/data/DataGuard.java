@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The files with which systemd compares a unit's directories with the record before each start,
@@ -111,13 +112,40 @@ public record DataGuard(DataRecord record) {
   }
 
   /** A unit must still start after /var/lib/groundwork was deleted. */
-  private static String dropIn(DataDirectory directory) {
+  private String dropIn(DataDirectory directory) {
     String command =
         "/bin/sh -c 'test ! -f %1$s || exec /bin/sh %1$s %2$s'\n"
             .formatted(PROGRAM, directory.unit());
     return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
+        + order(directory.unit())
         + "[Service]\nExecStartPre="
         + command
         + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "");
+  }
+
+  /**
+   * Lets the unit start after its disks, and stop before them. systemd does not wait for a mount
+   * with nofail by itself. The unit still starts if a mount fails.
+   */
+  private String order(String unit) {
+    String mounts =
+        record.entries().stream()
+            .filter(entry -> entry.isInUse() && entry.isOnSeparateDisk())
+            .filter(entry -> entry.directory().unit().equals(unit))
+            .map(entry -> mountUnit(entry.fileSystem().mountPoint()))
+            .distinct()
+            .collect(Collectors.joining(" "));
+    return mounts.isEmpty() ? "" : "[Unit]\nAfter=" + mounts + "\n";
+  }
+
+  /** Escapes the path as {@code systemd-escape --path} does. */
+  private static String mountUnit(String path) {
+    StringBuilder name = new StringBuilder();
+    for (byte each : path.substring(1).getBytes(StandardCharsets.UTF_8)) {
+      String text = String.valueOf((char) each);
+      boolean isPlain = text.matches(name.isEmpty() ? "[\\w:]" : "[\\w:.]");
+      name.append(each == '/' ? "-" : isPlain ? text : "\\x%02x".formatted(each));
+    }
+    return name + ".mount";
   }
 }

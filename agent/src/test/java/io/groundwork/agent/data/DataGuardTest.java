@@ -135,6 +135,16 @@ class DataGuardTest {
   }
 
   @Test
+  void aUnitStartsAfterTheDiskOfItsData() throws IOException {
+    FileSystemId disk = new FileSystemId("/srv/old-1 ä", "xfs", "6f0c1c0e");
+
+    assertThat(new DataGuard(new DataRecord(List.of(entry(Kind.EXPORT, NFS, disk)))).files())
+        .extractingByKey("/etc/systemd/system/" + NFS + ".d/" + DataGuard.DROP_IN)
+        .asString()
+        .contains("[Unit]\nAfter=srv-old\\x2d1\\x20\\xc3\\xa4.mount\n[Service]");
+  }
+
+  @Test
   void anExportThatWaitsForItsMountPointIsLeftToTheServer() throws Exception {
     String waiting = data + " a(rw,mountpoint=" + data + ")\n";
     Files.writeString(exports, waiting + data + " b(rw)\n");
