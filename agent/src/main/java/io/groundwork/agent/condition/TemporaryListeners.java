@@ -33,16 +33,24 @@ public final class TemporaryListeners implements AutoCloseable {
     return failures;
   }
 
+  /**
+   * Debian's installer maps the machine's DNS name to loopback, which install corrects only later.
+   * For such a name, the port opens on all addresses.
+   */
+  static InetSocketAddress socket(PortEndpoint endpoint, InetAddress resolved) {
+    boolean meansLoopback = endpoint.address().matches("localhost|[\\d.]+|.*:.*");
+    return resolved.isLoopbackAddress() && !meansLoopback
+        ? new InetSocketAddress(endpoint.port())
+        : new InetSocketAddress(resolved, endpoint.port());
+  }
+
   private String open(PortEndpoint portEndpoint) {
     try {
       ServerSocket listener = new ServerSocket();
       try {
         // Connections need not be accepted: they wait in the backlog, and end when the listener
         // closes.
-        listener.bind(
-            new InetSocketAddress(
-                InetAddress.getByName(portEndpoint.address()), portEndpoint.port()),
-            BACKLOG);
+        listener.bind(socket(portEndpoint, InetAddress.getByName(portEndpoint.address())), BACKLOG);
       } catch (IOException e) {
         listener.close();
         throw e;

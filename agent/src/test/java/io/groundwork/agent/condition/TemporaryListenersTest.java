@@ -36,6 +36,16 @@ class TemporaryListenersTest {
   }
 
   @Test
+  void aDnsNameThatIsMappedToLoopbackListensOnAllAddresses() throws IOException {
+    InetAddress mapped = InetAddress.getByName("127.0.1.1");
+
+    assertThat(TemporaryListeners.socket(new PortEndpoint("k1.example.com", 9092), mapped))
+        .matches(socket -> socket.getAddress().isAnyLocalAddress());
+    assertThat(TemporaryListeners.socket(new PortEndpoint("127.0.1.1", 9092), mapped).getAddress())
+        .isEqualTo(mapped);
+  }
+
+  @Test
   void aPortInUseIsReportedAndStaysOpen() throws IOException {
     try (ServerSocket other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         TemporaryListeners temporaryListeners = new TemporaryListeners()) {
