@@ -35,7 +35,7 @@ ends_with() {
 # refused CHECK ARGUMENTS…: this check must refuse the command.
 refused() {
   ends_with 3 "\"check\":\"$1\",\"level\":\"error\"" "${@:2}" --output json | grep '"level":"error"'
-  tail -n 1 "$directory/output" | grep '"changed":0,'
+  grep '^{' "$directory/output" | tail -n 1 | grep '"changed":0,'
 }
 
 # eventually SECONDS COMMAND…

@@ -17,6 +17,7 @@ with_emulation() {
 # Packs Debian's Java 17 for aarch64, with the files of /etc in place of its links, and prints the path.
 pack_arm_jdk() {
   local work=$directory/arm home=usr/lib/jvm/java-17-openjdk-arm64 tarball=$vagrant/tarballs/target/older/jdk-aarch64.tar.gz link target
+  set -e
   if [ ! -f "$tarball.sha512" ]; then
     mmdebstrap --quiet --variant=extract --architectures=arm64 --include=openjdk-17-jre-headless bookworm "$work" \
       "$(debian_mirror)" >&2
@@ -33,5 +34,6 @@ pack_arm_jdk() {
 
 step_processor() {
   ends_with 4 'node3 .*aarch64.*runtime_jdk' check --limit node3
-  want arm_jdk="$(pack_arm_jdk)"
+  arm_jdk=$(pack_arm_jdk)
+  want arm_jdk="$arm_jdk"
 }

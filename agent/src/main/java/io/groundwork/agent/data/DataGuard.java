@@ -132,6 +132,8 @@ public record DataGuard(DataRecord record) {
         record.entries().stream()
             .filter(entry -> entry.isInUse() && entry.isOnSeparateDisk())
             .filter(entry -> entry.directory().unit().equals(unit))
+            // The NFS server is ordered before such mounts already.
+            .filter(entry -> !entry.fileSystem().type().startsWith("nfs"))
             .map(entry -> mountUnit(entry.fileSystem().mountPoint()))
             .distinct()
             .collect(Collectors.joining(" "));

@@ -145,6 +145,14 @@ class DataGuardTest {
   }
 
   @Test
+  void theNfsServerDoesNotWaitForAnNfsMount() throws IOException {
+    RecordedDirectory export = entry(Kind.EXPORT, NFS, new FileSystemId("/mnt", "nfs4", ""));
+
+    assertThat(new DataGuard(new DataRecord(List.of(export))).files().values())
+        .noneMatch(text -> text.contains("After="));
+  }
+
+  @Test
   void anExportThatWaitsForItsMountPointIsLeftToTheServer() throws Exception {
     String waiting = data + " a(rw,mountpoint=" + data + ")\n";
     Files.writeString(exports, waiting + data + " b(rw)\n");
