@@ -17,7 +17,7 @@ step_volumes() {
   on node3 'pgrep -a rpc.statd' | grep -F -- '--port 20050'
 }
 
-# The program asks its terminal. The new system has not activated the volumes. The client keeps its mounts.
+# The program reads from the terminal. The new system has not activated the volumes. The client keeps its mounts.
 step_reinstall() {
   install /dev/stdin "$directory/program" <<END
 #!/bin/bash -eu

@@ -63,6 +63,7 @@ vm_boot() {
     selinux-vm) cpus=1 options+=' security=selinux' ;;
     arm64-vm) cpus=1 options=console=ttyAMA0 machine=(qemu-system-aarch64 -machine virt -cpu cortex-a57) ;;
   esac
+  # A check can add options for the next boot in this file.
   [ ! -f "$dir/kernel-options" ] || options+=" $(<"$dir/kernel-options")"
   group_kill "$(group "$1")"
   tap_up "$1"

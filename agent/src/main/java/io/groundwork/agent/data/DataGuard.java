@@ -117,7 +117,7 @@ public record DataGuard(DataRecord record) {
         "/bin/sh -c 'test ! -f %1$s || exec /bin/sh %1$s %2$s'\n"
             .formatted(PROGRAM, directory.unit());
     return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
-        + order(directory.unit())
+        + afterMounts(directory.unit())
         + "[Service]\nExecStartPre="
         + command
         + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "");
@@ -127,12 +127,12 @@ public record DataGuard(DataRecord record) {
    * Lets the unit start after its disks, and stop before them. systemd does not wait for a mount
    * with nofail by itself. The unit still starts if a mount fails.
    */
-  private String order(String unit) {
+  private String afterMounts(String unit) {
     String mounts =
         record.entries().stream()
             .filter(entry -> entry.isInUse() && entry.isOnSeparateDisk())
             .filter(entry -> entry.directory().unit().equals(unit))
-            // The NFS server is ordered before such mounts already.
+            // NFS mounts wait for the NFS server, so waiting for them would be a cycle.
             .filter(entry -> !entry.fileSystem().type().startsWith("nfs"))
             .map(entry -> mountUnit(entry.fileSystem().mountPoint()))
             .distinct()

@@ -33,8 +33,8 @@ public final class BlockDevices {
    */
   private static final int FIRST_BYTES = 1 << 20;
 
-  /** In MBR and in GPT. Others, such as the BIOS boot partition, are in use without a signature. */
-  private static final List<String> LINUX_PARTITIONS =
+  /** The type "Linux filesystem" in MBR and GPT. Other types can be in use without a signature. */
+  private static final List<String> LINUX_PARTITION_TYPES =
       List.of("0x83", "0fc63daf-8483-4772-8e79-3d69d8477de4");
 
   private final Path root;
@@ -119,7 +119,7 @@ public final class BlockDevices {
             + (type.isEmpty() ? "a partition table (" + table + ")" : type)
             + (label.isEmpty() ? "" : " with label " + label);
       }
-      if (!LINUX_PARTITIONS.contains(entry)) {
+      if (!LINUX_PARTITION_TYPES.contains(entry)) {
         return "its partition type " + entry + " is not that of a Linux file system";
       }
     } else if (found.exitCode() != NOTHING_FOUND || !found.output().isBlank()) {

@@ -20,13 +20,13 @@ import java.util.List;
  * servers read some only at their start, so an annotation in their manifests restarts them: that
  * works with every container runtime, and no interruption leaves a server stopped.
  *
- * <p>A kubelet that has not reached the API server since its start replaces no pod. So it restarts,
- * too, if a certificate may have expired.
+ * <p>If a certificate may have expired, the kubelet restarts, too: a kubelet that has not reached
+ * the API server since its start does not replace pods.
  *
  * @param days for which all must be valid
  */
 public record KubernetesCertificates(int days) implements Resource {
-  /** Exists from the renewal until the servers are told to restart. It is empty. */
+  /** An empty file that marks a renewal as unfinished. The last step deletes it. */
   public static final String STARTED = RevertContext.RECORDS + "kubernetes-renewal-incomplete";
 
   private static final int LONGEST = 1 << 16;

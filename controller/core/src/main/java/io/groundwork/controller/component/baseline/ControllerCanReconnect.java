@@ -23,7 +23,7 @@ import java.time.Duration;
  */
 record ControllerCanReconnect(String host, String guard) implements Gate {
   private static final int CONFIRM_MILLIS = 10_000;
-  private static final String DENIALS =
+  private static final String SELINUX_ADVICE =
       ". Look for 'avc: denied' in its journal or audit log; Java needs execmem";
 
   @Override
@@ -67,7 +67,7 @@ record ControllerCanReconnect(String host, String guard) implements Gate {
               + " s after the change of the "
               + guard
               + ", so the node has reverted the change completely"
-              + (guard.equals(SeLinux.GUARD) ? DENIALS : ""));
+              + (guard.equals(SeLinux.GUARD) ? SELINUX_ADVICE : ""));
     }
     return new Verdict.NotYet(
         "the change of the "

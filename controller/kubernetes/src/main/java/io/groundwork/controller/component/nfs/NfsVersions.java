@@ -103,7 +103,7 @@ final class NfsVersions {
       // statd sets the port of the kernel's lockd, so it must restart with the server.
       add(files, STATD_UNIT, "[Unit]\nPartOf=" + NfsHosts.UNIT + "\n" + statdText(locks));
     } else if (locks || facts.files().containsKey(STATD_DROP_IN)) {
-      // A client has no service of ours, whose start would make systemd read the drop-in.
+      // Unit reloads systemd, unlike File. On a client, no other resource does that.
       files.add(dropIns(STATD_UNIT));
       files.add(new Unit(STATD_UNIT + DROP_IN, MARK + statdText(locks)));
     }
