@@ -234,6 +234,21 @@ class ClusterGatesTest {
   }
 
   @Test
+  void replicasOfAStoppedBrokerThatTheInventoryLacksAreNotWaitedFor() {
+    setUpHealthyCluster();
+    znodes.put("/kafka/brokers/topics/t", "{\"partitions\":{\"0\":[0,1],\"1\":[2,7]}}");
+    state("t", 1, "[2]");
+    assertThat(check("kafka", "partitions in sync", null))
+        .isInstanceOf(Verdict.Never.class)
+        .extracting(Verdict::why)
+        .asString()
+        .contains("the brokers [7] do not run, and are not in the inventory", "Put the host back");
+
+    znodes.put("/kafka/brokers/ids/7", "{}");
+    assertThat(check("kafka", "partitions in sync", null)).isInstanceOf(NotYet.class);
+  }
+
+  @Test
   void partitionsThatLackOnlyAnUnreachableBrokerAreCounted() {
     setUpHealthyCluster();
     cluster.unreachable("node1");

@@ -67,6 +67,13 @@ record AuthorityFolder(Path path) {
    * @throws InvalidInputException if they are missing or damaged
    */
   Authorities authorities() {
+    if (!exists() && hasFormer()) {
+      throw new InvalidInputException(
+          "certificate authority",
+          path + ": the former CA has no successor yet",
+          "Run 'groundwork install', which creates it. Or rename former.key and former.crt back to"
+              + " authority.key and authority.crt.");
+    }
     return read(() -> new Authorities(authority(CURRENT), hasFormer() ? authority(FORMER) : null));
   }
 

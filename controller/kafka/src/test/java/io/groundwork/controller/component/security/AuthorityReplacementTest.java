@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.groundwork.agent.resource.KafkaCertificate;
@@ -83,6 +84,14 @@ class AuthorityReplacementTest {
     assertThat(cluster.resource(Unit.class, BROKER, NODE)).isEqualTo(unit);
     assertThat(AuthorityFolder.of(cluster.inventory()).passwords().password("orders", "1"))
         .isEqualTo(password);
+  }
+
+  @Test
+  void otherCommandsPointToInstallWhileTheNewAuthorityDoesNotExist() throws IOException {
+    rename("authority", "former");
+
+    assertThatThrownBy(() -> AuthorityFolder.of(cluster.inventory()).authorities())
+        .hasMessageContaining("the former CA has no successor yet");
   }
 
   @Test

@@ -91,7 +91,7 @@ public final class UnlistedBrokers {
                       ? ""
                       : ", with replicas of " + LogDirectoryChange.some(state.partitions())),
               "deleting a host or its role from the inventory neither moves its partitions nor stops it",
-              "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory."));
+              Brokers.RESTORE_UNLISTED));
     }
   }
 }

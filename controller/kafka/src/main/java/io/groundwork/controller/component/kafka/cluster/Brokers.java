@@ -34,6 +34,10 @@ public record Brokers(
     String queryHost,
     BrokerSet unreachable,
     TopicDefaults topics) {
+  /** What to do about a broker that was deleted from the inventory without being removed. */
+  public static final String RESTORE_UNLISTED =
+      "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory.";
+
   private static final Function<PlanContext, Optional<Brokers>> READ = Brokers::read;
 
   /**

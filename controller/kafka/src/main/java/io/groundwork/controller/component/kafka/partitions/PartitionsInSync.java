@@ -8,6 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -56,6 +57,16 @@ public record PartitionsInSync(Brokers brokers, BrokerSet gone) implements Metad
     }
     String which = partitionStatus.examples(late) + offline(partitionStatus);
     String why = behind + " of " + all + " partitions not in full ISR: " + which;
+    List<Integer> unlisted = stoppedAndUnlisted(partitionStatus, late);
+    if (!unlisted.isEmpty()) {
+      return new Verdict.Never(
+          "the brokers "
+              + unlisted
+              + " do not run, and are not in the inventory; "
+              + why
+              + ". "
+              + Brokers.RESTORE_UNLISTED);
+    }
     return new OfflineDirectories(brokers)
         .explain(
             why + RunningReassignment.remark(brokers, nodeQueries),
@@ -63,6 +74,20 @@ public record PartitionsInSync(Brokers brokers, BrokerSet gone) implements Metad
             late,
             gone::contains,
             nodeQueries);
+  }
+
+  /** Returns the brokers that this gate would wait for, although no run starts them. */
+  private List<Integer> stoppedAndUnlisted(
+      PartitionStatus partitionStatus, Predicate<PartitionHealth> late) {
+    return partitionStatus
+        .of(late)
+        .flatMap(count -> count.examples().stream())
+        .flatMap(partition -> partition.replicas().stream())
+        .filter(id -> !gone.contains(id) && !partitionStatus.isRegistered(id))
+        .filter(id -> brokers.all().stream().noneMatch(broker -> broker.id() == id))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static String proof(PartitionStatus partitionStatus) {
