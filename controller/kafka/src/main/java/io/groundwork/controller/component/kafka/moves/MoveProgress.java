@@ -151,9 +151,9 @@ final class MoveProgress {
     if (stall.compareTo(STALL) >= 0) {
       return new Verdict.Never(verdict.why() + "; " + why);
     }
-    if (!hasWarned && isRecent()) {
+    if (!hasWarned) {
       hasWarned = true;
-      warning.accept(why);
+      warning.accept(isRecent() ? why : why + ": " + verdict.why());
     }
     return verdict;
   }

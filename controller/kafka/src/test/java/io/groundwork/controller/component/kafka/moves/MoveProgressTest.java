@@ -94,6 +94,14 @@ class MoveProgressTest {
   }
 
   @Test
+  void aClusterThatStopsAnsweringIsReportedAfterAMinute() {
+    poll(1, s -> new Unfinished(1, 1000 * MB, 0));
+    second += 60;
+    progress.judge(new Verdict.NotYet("listing topics failed"));
+    assertThat(warnings).containsExactly("no progress for 1 min: listing topics failed");
+  }
+
+  @Test
   void aMoveThatTheBrokersDoNotShowYetHasAllItsBytesLeft() {
     PartitionLayout before =
         new PartitionLayout("t", 0, 0, List.of(0), List.of(0), List.of(), List.of(), List.of(70L));
