@@ -74,9 +74,8 @@ public final class TopicIdCheck {
             + String.join(", ", wrong.keySet().stream().limit(NAMED).toList())
             + (wrong.size() > NAMED ? " and " + (wrong.size() - NAMED) + " more topics" : ""),
         "the broker would refuse these replicas after its restart, and delete them in a migration",
-        "With the former inventory, one host at a time: run groundwork stop --only kafka --limit "
-            + check.host()
-            + ", delete the file partition.metadata in each directory of these topics, and run groundwork start. The broker writes it anew.");
+        // One broker at a time fails: leaders with the former id never take it back into the ISR.
+        "This needs an outage. With the former inventory, run groundwork stop --only kafka. On all brokers, delete the file partition.metadata in each directory of these topics. Then run groundwork start.");
   }
 
   /** What is left of a deleted topic contradicts nothing. */
