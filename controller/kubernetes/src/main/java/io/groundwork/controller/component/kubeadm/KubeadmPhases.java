@@ -99,7 +99,7 @@ final class KubeadmPhases {
     if (!stays(kubeNode) && !kubeNode.accepts(KernelRequirements.SWAP)) {
       work.add(new SwapOff("swap stays off for Kubernetes"));
     }
-    work.addAll(PodFirewall.resources(kubeNode));
+    work.addAll(PodFirewall.resources(kubeNode, planContext.inventory()));
     return work;
   }
 

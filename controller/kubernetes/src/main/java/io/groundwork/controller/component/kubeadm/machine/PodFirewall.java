@@ -1,12 +1,16 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
 import io.groundwork.agent.resource.ConditionalCommand;
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Lets the packets of pods through firewalld, if the inventory asks to open it. Open ports do not
@@ -14,13 +18,21 @@ import java.util.List;
  */
 public final class PodFirewall {
   private static final int SECONDS = 60;
+  private static final String POLICIES = "/etc/firewalld/policies";
+  private static final String POLICY = "groundwork-pods";
+
+  /** Succeeds if the policy in force has the rules $1, or if firewalld is too old for policies. */
+  private static final String IS_LOADED =
+      "! firewall-cmd --get-policies || test \"$(firewall-cmd --policy="
+          + POLICY
+          + " --list-rich-rules | LC_ALL=C sort)\" = \"$1\"";
 
   private PodFirewall() {}
 
   /**
    * Returns the commands that trust the pod network now and after a reboot, unless it has a zone.
    */
-  public static List<Resource> resources(KubeNode node) {
+  public static List<Resource> resources(KubeNode node, Inventory inventory) {
     KubernetesClusterSettings cluster = node.settings().cluster();
     boolean opens =
         node.host().has("baseline")
@@ -30,7 +42,51 @@ public final class PodFirewall {
       return List.of();
     }
     String pods = cluster.podNetwork().text();
-    return List.of(trust(pods, List.of()), trust(pods, List.of("--permanent")));
+    List<Resource> resources = new ArrayList<>();
+    resources.addAll(List.of(trust(pods, List.of()), trust(pods, List.of("--permanent"))));
+    if (cluster.usesRoutes()) {
+      resources.addAll(
+          forwarding(inventory.with(KubeNode.NAME).stream().map(Host::address).toList(), pods));
+    }
+    return resources;
+  }
+
+  /**
+   * Lets nodes reach the pods of other nodes, as gates and node ports do. From version 1.0 on,
+   * firewalld rejects that without a policy, and it learns of a new policy only by a reload.
+   */
+  private static List<Resource> forwarding(List<String> nodes, String pods) {
+    List<String> sorted = nodes.stream().sorted().toList();
+    String xml =
+        """
+        <?xml version="1.0" encoding="utf-8"?>
+        <policy target="CONTINUE">
+          <description>Written by Groundwork: nodes may reach the pods of other nodes.</description>
+          <ingress-zone name="ANY"/>
+          <egress-zone name="ANY"/>
+        %s</policy>
+        """
+            .formatted(
+                rules(
+                    "  <rule family=\"ipv4\"><source address=\"%s\"/><destination address=\"%s\"/><accept/></rule>\n",
+                    sorted, pods));
+    String listed =
+        rules(
+            "rule family=\"ipv4\" source address=\"%s\" destination address=\"%s\" accept\n",
+            sorted, pods);
+    return List.of(
+        new ConditionalCommand(List.of("mkdir", POLICIES), POLICIES, List.of(), List.of(), SECONDS),
+        new File(POLICIES + "/" + POLICY + ".xml", xml, "root", "root", "0644", false),
+        new ConditionalCommand(
+            command(List.of(), "--reload"),
+            "",
+            List.of("sh", "-c", IS_LOADED, "sh", listed.strip()),
+            List.of(),
+            SECONDS));
+  }
+
+  private static String rules(String format, List<String> nodes, String pods) {
+    return nodes.stream().map(node -> format.formatted(node, pods)).collect(Collectors.joining());
   }
 
   private static Resource trust(String pods, List<String> options) {

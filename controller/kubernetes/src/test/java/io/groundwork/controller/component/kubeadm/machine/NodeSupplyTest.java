@@ -121,4 +121,25 @@ class NodeSupplyTest {
         .filteredOn(id -> id.contains("--zone=trusted --add-source=10.244"))
         .hasSize(2);
   }
+
+  @Test
+  void firewalldForwardsFromEachNodeToThePods() {
+    cluster.facts("w1").firewalldRunning();
+    cluster.set("/components/baseline/firewall", "open");
+
+    assertThat(
+            cluster.file("/etc/firewalld/policies/groundwork-pods.xml", "kubeadm", "w1").content())
+        .contains(
+            cluster.inventory().with("kubeadm").stream()
+                .map(
+                    host ->
+                        "<source address=\""
+                            + host.address()
+                            + "\"/><destination address=\"10.244.0.0/16\"/>")
+                .toList());
+    assertThat(cluster.resources("kubeadm", "w1"))
+        .extracting(Resource::id)
+        .containsSubsequence(
+            "file /etc/firewalld/policies/groundwork-pods.xml", "command firewall-cmd --reload");
+  }
 }
