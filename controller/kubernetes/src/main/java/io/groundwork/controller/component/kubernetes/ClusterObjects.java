@@ -86,6 +86,30 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
     }
   }
 
+  /** Refuses fewer pods than a service has, before the firewall closes the ports of the others. */
+  public void checkReplicas(String component, StatefulService service, Findings findings) {
+    rows("statefulsets", List.of(".metadata.name", ".metadata.namespace", ".spec.replicas"))
+        .stream()
+        .filter(row -> row.subList(0, 2).equals(List.of(service.name(), service.namespace())))
+        .map(row -> row.get(2))
+        .filter(pods -> pods.matches("[0-9]{1,9}") && Integer.parseInt(pods) > service.replicas())
+        .forEach(
+            pods ->
+                findings.add(
+                    refusal(
+                        component
+                            + " has "
+                            + pods
+                            + " pods, the inventory has "
+                            + service.replicas(),
+                        "the remaining pods may not have the data of the last ones",
+                        "Set "
+                            + component
+                            + ".replicas: "
+                            + pods
+                            + ". To give brokers up, move their data, then run kubectl scale.")));
+  }
+
   /** Returns the refusal of another namespace for a component with volumes. */
   public static Finding otherNamespace(String component, String present, String wanted) {
     return refusal(

@@ -109,6 +109,7 @@ public final class KubernetesKafkaComponent
               .ifPresent(
                   service -> {
                     objects.checkNamespace(NAME, service, findings);
+                    objects.checkReplicas(NAME, service, findings);
                     ChrootChange.find(objects, service).ifPresent(findings::add);
                   });
         });

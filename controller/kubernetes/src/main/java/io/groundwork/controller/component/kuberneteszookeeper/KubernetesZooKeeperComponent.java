@@ -71,6 +71,7 @@ public final class KubernetesZooKeeperComponent
                     service -> {
                       ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
                       objects.checkNamespace(NAME, service, findings);
+                      objects.checkReplicas(NAME, service, findings);
                       PortChange.check(objects, service, findings);
                     }));
   }

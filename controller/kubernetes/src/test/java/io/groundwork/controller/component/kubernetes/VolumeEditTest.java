@@ -25,13 +25,17 @@ class VolumeEditTest {
 
   private PlanContextBuilder cluster = running("kafka-on-kubernetes-nfs.yaml");
   private String volumes = "";
+  private int pods = 1;
   private String manifests = "kubernetes-kafka.yaml";
 
   private final NodeQueries nodeQueries =
       (host, query) -> {
         if (query instanceof KubernetesQuery.Objects objects) {
-          return new Answer.Text(
-              objects.kind().equals("statefulsets") ? "kafka\tkafka\n" : volumes);
+          String service =
+              objects.columns().contains(".spec.replicas")
+                  ? "kafka\tkafka\t" + pods
+                  : "kafka\tkafka";
+          return new Answer.Text(objects.kind().equals("statefulsets") ? service + "\n" : volumes);
         }
         return query instanceof KubernetesQuery.Read
             ? new Answer.Text(
@@ -54,6 +58,17 @@ class VolumeEditTest {
 
     manifests = "";
     assertThat(refused("kubernetes-kafka")).as("it is not Groundwork's").isEmpty();
+  }
+
+  @Test
+  void fewerPodsAreRefusedBeforeAnyChange() {
+    pods = 4;
+    cluster.set("/components/kubernetes-kafka/replicas", "4");
+    assertThat(refused("kubernetes-kafka")).isEmpty();
+
+    cluster.set("/components/kubernetes-kafka/replicas", "3");
+    assertThat(refused("kubernetes-kafka"))
+        .containsExactly("kubernetes-kafka has 4 pods, the inventory has 3");
   }
 
   private List<Gate> deferredChecks() {
