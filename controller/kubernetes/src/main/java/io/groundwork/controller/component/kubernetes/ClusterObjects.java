@@ -103,11 +103,9 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
                             + " pods, the inventory has "
                             + service.replicas(),
                         "the remaining pods may not have the data of the last ones",
-                        "Set "
+                        "Give the role back to as many hosts, and restore "
                             + component
-                            + ".replicas: "
-                            + pods
-                            + ". To give brokers up, move their data, then run kubectl scale.")));
+                            + ".replicas if you had set it. To give up brokers of Kafka, first move their data and run kubectl scale.")));
   }
 
   /** Returns the refusal of another namespace for a component with volumes. */

@@ -21,11 +21,16 @@ public final class PodFirewall {
   private static final String POLICIES = "/etc/firewalld/policies";
   private static final String POLICY = "groundwork-pods";
 
-  /** Succeeds if the policy in force has the rules $1, or if firewalld is too old for policies. */
+  /** Succeeds if the policy in force has the rules $1, or if this firewalld needs no policy. */
   private static final String IS_LOADED =
-      "! firewall-cmd --get-policies || test \"$(firewall-cmd --policy="
+      "firewall-cmd --version | grep -q '^0[.]' || test \"$(firewall-cmd --policy="
           + POLICY
           + " --list-rich-rules | LC_ALL=C sort)\" = \"$1\"";
+
+  /** A reload can flush iptables. kube-proxy restores its own rules, but not the pods' NAT. */
+  private static final String RELOAD =
+      "firewall-cmd --reload && if systemctl -q is-active groundwork-pod-network;"
+          + " then systemctl restart groundwork-pod-network; fi";
 
   private PodFirewall() {}
 
@@ -78,7 +83,7 @@ public final class PodFirewall {
         new ConditionalCommand(List.of("mkdir", POLICIES), POLICIES, List.of(), List.of(), SECONDS),
         new File(POLICIES + "/" + POLICY + ".xml", xml, "root", "root", "0644", false),
         new ConditionalCommand(
-            command(List.of(), "--reload"),
+            List.of("sh", "-c", RELOAD),
             "",
             List.of("sh", "-c", IS_LOADED, "sh", listed.strip()),
             List.of(),

@@ -139,7 +139,9 @@ class NodeSupplyTest {
                 .toList());
     assertThat(cluster.resources("kubeadm", "w1"))
         .extracting(Resource::id)
-        .containsSubsequence(
-            "file /etc/firewalld/policies/groundwork-pods.xml", "command firewall-cmd --reload");
+        .filteredOn(id -> id.contains("groundwork-pods.xml") || id.contains("--reload"))
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("file "),
+            then -> assertThat(then).startsWith("command "));
   }
 }
