@@ -71,8 +71,15 @@ class PagesTest {
   }
 
   private static List<String> anchors(Page page) {
-    return Page.matches("(?m)^#+ (.*)$", page.prose()).stream()
-        .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+    return Stream.concat(
+            Page.matches("<a id=\"([\\w-]+)\">", page.prose()).stream(),
+            Page.matches("(?m)^#+ (.*)$", page.prose()).stream()
+                .map(
+                    title ->
+                        title
+                            .toLowerCase(Locale.ROOT)
+                            .replaceAll("[^\\w -]", "")
+                            .replace(' ', '-')))
         .toList();
   }
 }
