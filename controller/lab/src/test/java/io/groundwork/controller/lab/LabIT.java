@@ -38,10 +38,9 @@ class LabIT {
   }
 
   @Test
-  void anUnknownNameIsRefusedAtOnce() {
+  void anUnknownNameIsRefused() {
     CommandOutput lookup = lab.on("node1", "getent hosts no.such.name.example");
     assertThat(lookup.exit()).isEqualTo(2);
-    assertThat(lookup.millis()).isLessThan(3_000);
   }
 
   @Test

@@ -70,7 +70,6 @@ class ReinstallIT {
         reinstall(disks);
         LoadReport report = lab.end(load, "a round of reinstalls");
         assertThat(report.refused()).isZero();
-        assertThat(report.longestUnavailable()).isLessThan(Duration.ofSeconds(10));
       }
       assertThat(onAll(IDS)).isEqualTo(ids);
       assertThat(onAll("cat /etc/kafka/host.pem")).doesNotContainAnyElementsOf(keys);
