@@ -91,7 +91,7 @@ public final class UnlistedBrokers {
                       ? ""
                       : ", with replicas of " + LogDirectoryChange.some(state.partitions())),
               "deleting a host or its role from the inventory neither moves its partitions nor stops it",
-              Brokers.RESTORE_UNLISTED));
+              Brokers.UNLISTED_BROKER_ADVICE));
     }
   }
 }

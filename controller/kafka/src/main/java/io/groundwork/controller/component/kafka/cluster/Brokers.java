@@ -35,7 +35,7 @@ public record Brokers(
     BrokerSet unreachable,
     TopicDefaults topics) {
   /** What to do about a broker that was deleted from the inventory without being removed. */
-  public static final String RESTORE_UNLISTED =
+  public static final String UNLISTED_BROKER_ADVICE =
       "Put the host back with its role and id, and run groundwork remove --host NAME (with --gone if its machine is lost). Then delete it from the inventory.";
 
   private static final Function<PlanContext, Optional<Brokers>> READ = Brokers::read;

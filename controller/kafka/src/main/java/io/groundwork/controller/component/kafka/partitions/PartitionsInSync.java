@@ -65,7 +65,7 @@ public record PartitionsInSync(Brokers brokers, BrokerSet gone) implements Metad
               + " do not run, and are not in the inventory; "
               + why
               + ". "
-              + Brokers.RESTORE_UNLISTED);
+              + Brokers.UNLISTED_BROKER_ADVICE);
     }
     return new OfflineDirectories(brokers)
         .explain(

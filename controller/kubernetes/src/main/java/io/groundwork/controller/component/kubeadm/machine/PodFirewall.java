@@ -21,14 +21,18 @@ public final class PodFirewall {
   private static final String POLICIES = "/etc/firewalld/policies";
   private static final String POLICY = "groundwork-pods";
 
-  /** Succeeds if the policy in force has the rules $1, or if this firewalld needs no policy. */
-  private static final String IS_LOADED =
+  /**
+   * Succeeds if the policy in force has the rules $1, or if this firewalld needs no policy. A
+   * condition is a single command, so this needs a shell. No value of the inventory is part of the
+   * script.
+   */
+  private static final String POLICY_LOADED_SCRIPT =
       "firewall-cmd --version | grep -q '^0[.]' || test \"$(firewall-cmd --policy="
           + POLICY
           + " --list-rich-rules | LC_ALL=C sort)\" = \"$1\"";
 
   /** A reload can flush iptables. kube-proxy restores its own rules, but not the pods' NAT. */
-  private static final String RELOAD =
+  private static final String RELOAD_SCRIPT =
       "firewall-cmd --reload && if systemctl -q is-active groundwork-pod-network;"
           + " then systemctl restart groundwork-pod-network; fi";
 
@@ -51,7 +55,8 @@ public final class PodFirewall {
     resources.addAll(List.of(trust(pods, List.of()), trust(pods, List.of("--permanent"))));
     if (cluster.usesRoutes()) {
       resources.addAll(
-          forwarding(inventory.with(KubeNode.NAME).stream().map(Host::address).toList(), pods));
+          forwardingPolicy(
+              inventory.with(KubeNode.NAME).stream().map(Host::address).toList(), pods));
     }
     return resources;
   }
@@ -60,7 +65,7 @@ public final class PodFirewall {
    * Lets nodes reach the pods of other nodes, as gates and node ports do. From version 1.0 on,
    * firewalld rejects that without a policy, and it learns of a new policy only by a reload.
    */
-  private static List<Resource> forwarding(List<String> nodes, String pods) {
+  private static List<Resource> forwardingPolicy(List<String> nodes, String pods) {
     List<String> sorted = nodes.stream().sorted().toList();
     String xml =
         """
@@ -72,25 +77,25 @@ public final class PodFirewall {
         %s</policy>
         """
             .formatted(
-                rules(
+                ruleForEachNode(
                     "  <rule family=\"ipv4\"><source address=\"%s\"/><destination address=\"%s\"/><accept/></rule>\n",
                     sorted, pods));
-    String listed =
-        rules(
+    String expectedRules =
+        ruleForEachNode(
             "rule family=\"ipv4\" source address=\"%s\" destination address=\"%s\" accept\n",
             sorted, pods);
     return List.of(
         new ConditionalCommand(List.of("mkdir", POLICIES), POLICIES, List.of(), List.of(), SECONDS),
         new File(POLICIES + "/" + POLICY + ".xml", xml, "root", "root", "0644", false),
         new ConditionalCommand(
-            List.of("sh", "-c", RELOAD),
+            List.of("sh", "-c", RELOAD_SCRIPT),
             "",
-            List.of("sh", "-c", IS_LOADED, "sh", listed.strip()),
+            List.of("sh", "-c", POLICY_LOADED_SCRIPT, "sh", expectedRules.strip()),
             List.of(),
             SECONDS));
   }
 
-  private static String rules(String format, List<String> nodes, String pods) {
+  private static String ruleForEachNode(String format, List<String> nodes, String pods) {
     return nodes.stream().map(node -> format.formatted(node, pods)).collect(Collectors.joining());
   }
 
