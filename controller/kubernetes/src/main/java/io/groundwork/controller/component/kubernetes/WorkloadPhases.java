@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Host;
@@ -37,11 +38,12 @@ public final class WorkloadPhases {
       Host controlPlane,
       List<ManifestFile> manifests,
       StatefulService service,
-      List<Gate> gates) {
+      List<Gate> gates,
+      List<Step> steps) {
     ManifestFile completion =
         new ManifestFile(component + "-complete.yaml", service.completionManifest());
     List<Phase> phases = new ArrayList<>(review(planContext, component, controlPlane));
-    phases.add(apply(planContext, component, controlPlane, manifests, gates));
+    phases.add(apply(planContext, component, controlPlane, manifests, gates).withSteps(steps));
     phases.add(
         phase(
             planContext,

@@ -132,23 +132,27 @@ public final class KubernetesKafkaComponent
     Optional<Host> controlPlane = WorkloadPhases.controlPlane(planContext);
     return service.isEmpty() || controlPlane.isEmpty()
         ? List.of()
-        : WorkloadPhases.ofStatefulService(
-            planContext,
-            NAME,
-            controlPlane.get(),
-            manifests(inventory),
-            service.get(),
-            gates(controlPlane.get().name(), service.get(), settings(inventory)));
+        : phases(planContext, controlPlane.get(), service.get());
   }
 
-  private static List<Gate> gates(
-      String controlPlane, StatefulService service, KubernetesKafkaSettings settings) {
+  private List<Phase> phases(PlanContext planContext, Host controlPlane, StatefulService service) {
+    KubernetesKafkaSettings settings = settings(planContext.inventory());
+    String host = controlPlane.name();
     int first = settings.nodePort();
-    return List.of(
-        WorkloadReady.of(NAME, controlPlane, service),
-        new BrokersRegistered(controlPlane, service, first, settings.isKraft()),
-        new MessagesFromOutside(controlPlane, service, first),
-        new MessagesFromInside(controlPlane, service));
+    PartitionsLed partitionsLed = new PartitionsLed(host, service, first);
+    return WorkloadPhases.ofStatefulService(
+        planContext,
+        NAME,
+        controlPlane,
+        manifests(planContext.inventory()),
+        service,
+        List.of(
+            WorkloadReady.of(NAME, host, service),
+            new BrokersRegistered(host, service, first, settings.isKraft()),
+            partitionsLed,
+            new MessagesFromOutside(host, service, first),
+            new MessagesFromInside(host, service)),
+        settings.isKraft() ? List.of(new PartitionsLed.Election(partitionsLed)) : List.of());
   }
 
   @Override

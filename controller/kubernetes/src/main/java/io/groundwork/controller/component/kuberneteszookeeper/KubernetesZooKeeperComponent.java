@@ -98,7 +98,8 @@ public final class KubernetesZooKeeperComponent
             controlPlane.get(),
             manifests(planContext.inventory()),
             service.get(),
-            gates(controlPlane.get().name(), service.get()));
+            gates(controlPlane.get().name(), service.get()),
+            List.of());
   }
 
   private static List<Gate> gates(String controlPlane, StatefulService service) {

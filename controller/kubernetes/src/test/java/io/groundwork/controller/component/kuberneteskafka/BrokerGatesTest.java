@@ -9,6 +9,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -32,9 +33,18 @@ class BrokerGatesTest {
       "kafka-0\t10.244.1.5\t10.77.0.21\nkafka-2\t10.244.2.5\t10.77.0.22\n"
           + "kafka-1\t10.244.3.5\t10.77.0.23";
 
+  private int leader = 1;
+
   private Answer answer(String host, NodeQuery<?> query) {
     assertThat(host).isEqualTo("node1");
     asked.add(query);
+    if (query instanceof KafkaQuery.Layout) {
+      return new Answer.Layout(
+          List.of(0, 1, 2),
+          List.of(
+              new Answer.PartitionLayout(
+                  "alone", 0, leader, List.of(1), List.of(), List.of(), List.of(), List.of(0L))));
+    }
     return query instanceof KubernetesQuery.Objects
         ? new Answer.Text(pods)
         : query instanceof KafkaQuery.Registry
@@ -63,6 +73,32 @@ class BrokerGatesTest {
         .isEqualTo("broker 2 is registered at 10.77.0.21:30094, not at 10.77.0.22:30094");
     registry.remove(2);
     assertThat(check("brokers registered").why()).isEqualTo("broker 2 is not registered");
+  }
+
+  @Test
+  void aPartitionWithoutALeaderIsNotVerified() {
+    assertThat(check("partitions have a leader")).isInstanceOf(Verdict.Pass.class);
+
+    leader = -1;
+    assertThat(check("partitions have a leader").why()).isEqualTo("offline: alone-0");
+    assertThat(asked).noneMatch(KafkaQuery.ElectLeaders.class::isInstance);
+  }
+
+  @Test
+  void installAsksForTheElectionOfOfflinePartitionsOnly() {
+    Step election =
+        new KubernetesKafkaComponent()
+            .phases(PlanContextBuilder.example("kafka-on-kubernetes.yaml").planContext()).stream()
+                .flatMap(phase -> phase.steps().stream())
+                .findFirst()
+                .orElseThrow();
+    FakeQueries cluster = this::answer;
+    assertThat(election.run(cluster)).isInstanceOf(Verdict.Pass.class);
+    assertThat(asked).noneMatch(KafkaQuery.ElectLeaders.class::isInstance);
+
+    leader = -1;
+    assertThat(election.run(cluster).why()).isEqualTo("offline: alone-0");
+    assertThat(asked).last().isInstanceOf(KafkaQuery.ElectLeaders.class);
   }
 
   @Test
