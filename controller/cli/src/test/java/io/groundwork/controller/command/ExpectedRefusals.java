@@ -24,7 +24,7 @@ final class ExpectedRefusals {
       INSTALLED         .       .       .     .    .      .         R           R                .            R                .                 R             .        R       R     R         R
       TAKEOVER_BEGUN    .       R       R     R    R      .         R           R                .            .                .                 .             .        R       .     .         R
       TAKEOVER_FINISHED .       R       R     R    R      .         R           R                .            .                .                 .             .        .       .     .         R
-      REINSTALL_PENDING R       R       R     .    R      .         R           .                .            .                .                 .             .        .       .     .         .
+      REINSTALL_PENDING R       R       R     .    R      .         R           .                .            .                .                 .             .        R       .     .         .
       FORMER_MEMBERS    R       R       R     .    R      .         R           R                .            .                .                 .             .        .       .     .         R
       REQUIREMENTS      R       R       R     .    R      .         R           R                .            .                .                 .             .        R       .     .         R
       EDITS             R       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R

@@ -102,7 +102,7 @@ class ReviewPairsTest {
   private final ReviewScenario hosts = new ReviewScenario();
 
   /** Creates the situation that a check refuses, and returns words of that refusal. */
-  private String arrange(ReviewCheck check) {
+  private String arrange(ChangingCommand command, ReviewCheck check) {
     FakeComponent keeper = hosts.keeper;
     return switch (check) {
       case MACHINE ->
@@ -119,7 +119,10 @@ class ReviewPairsTest {
           after(() -> hosts.adopt(FOUND, FOUND, FOUND), "have not been taken over yet");
       case TAKEOVER_FINISHED ->
           after(() -> hosts.adopt(TAKEN_OVER, FOUND, FOUND), "have not been taken over yet");
-      case REINSTALL_PENDING -> after(this::interruptReinstall, "reinstall-pending");
+      case REINSTALL_PENDING ->
+          after(
+              () -> interruptReinstall(command == ChangingCommand.REBUILD ? "c" : "a"),
+              "reinstall-pending");
       case FORMER_MEMBERS ->
           after(
               () -> {
@@ -180,11 +183,11 @@ class ReviewPairsTest {
     };
   }
 
-  private void interruptReinstall() {
+  private void interruptReinstall(String host) {
     FormerSystem former =
         new FormerSystem(
             "run",
-            "id-of-a",
+            "id-of-" + host,
             "disabled",
             List.of(),
             List.of(),
@@ -194,7 +197,8 @@ class ReviewPairsTest {
             Map.of());
     HostProgress progress =
         new HostProgress(HostProgress.State.INSTALLING, former, List.of(), null);
-    String text = new ReinstallRecord(1, 1, Map.of("a.test", progress), null).file().content();
+    String text =
+        new ReinstallRecord(1, 1, Map.of(host + ".test", progress), null).file().content();
     hosts.run.nodes.values().forEach(node -> node.facts.file(ReinstallRecord.EVIDENCE, text));
   }
 
@@ -277,7 +281,7 @@ class ReviewPairsTest {
     if (only == Only.BROKER) {
       selectOnlyTheBroker();
     }
-    String refusal = arrange(check);
+    String refusal = arrange(command, check);
     remember(age);
 
     hosts.run(command);

@@ -177,6 +177,7 @@ final class RebuildHost {
           "a disk of baseline.disks did not stay mounted",
           "See why in the journal of the host (journalctl -b), then run this command again.");
     }
+    review.identifyWithDisks(mounted);
     run(review, mounted);
   }
 

@@ -179,6 +179,7 @@ record HostReinstall(
     DataRestore restore = new DataRestore(context, host, former);
     if (copies.record().of(host).state() == State.RESTORING) {
       hosts = restore.run(hosts);
+      review.identifyWithDisks(hosts);
       copies.advance(host, State.REBUILDING);
     }
     new GateRunner(context).requireOpen(List.of(new ClockCorrect(name(), others())));

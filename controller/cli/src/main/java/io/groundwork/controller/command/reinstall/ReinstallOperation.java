@@ -3,16 +3,12 @@ package io.groundwork.controller.command.reinstall;
 import io.groundwork.controller.command.generate.GeneratedFiles;
 import io.groundwork.controller.command.reboot.RebootOrder;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.security.ClusterKeys;
-import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunScope;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.ClusterServices;
-import io.groundwork.controller.engine.apply.StageControl;
-import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
@@ -86,12 +82,13 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
         review.confirm(options.consent());
       }
     }
-    if (!options.dryRun() && copies.record().lockOut() != null) {
-      lockOut(
-          context,
-          copies,
-          hosts,
-          due.isEmpty() && InventoryHistory.digest(inventory).equals(found.lockOut()));
+    if (copies.record().lockOut() != null) {
+      RoundEnd end = new RoundEnd(context, onAllHosts(context), options, copies, hosts);
+      if (due.isEmpty() && away == null) {
+        end.resume();
+      } else if (!options.dryRun()) {
+        end.run();
+      }
     }
     if (!options.dryRun()) {
       new LiveCheckRunner(context).reportFailedTasks(hosts);
@@ -232,26 +229,6 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
         context.hostOutcomes().markChanged(host.name());
       }
     }
-  }
-
-  /**
-   * With members left, the limits of the run stay, and the retirement only warns.
-   *
-   * @param hasBegun whether an earlier run was interrupted here, with the same inventory
-   */
-  private static void lockOut(
-      RunContext context, RecordCopies copies, PlanContext hosts, boolean hasBegun) {
-    boolean isLast =
-        ClusterKeys.of(hosts).members().stream()
-            .allMatch(name -> copies.record().isDone(host(hosts, name)));
-    KeyRetirement retirement =
-        new KeyRetirement(new StageControl(isLast ? onAllHosts(context) : context));
-    if (hasBegun) {
-      retirement.resumeLockOut(hosts);
-    } else {
-      retirement.lockOut(hosts);
-    }
-    copies.write(copies.record().withLockOut(null));
   }
 
   /**

@@ -18,11 +18,13 @@ import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -167,6 +169,34 @@ class RebuildDisksTest {
         .filteredOn(resource -> resource.id().equals("directory /data/share"))
         .extracting("owner")
         .containsExactly("1001");
+  }
+
+  @Test
+  void dataOnThatDiskThatTheInventoryLacksStopsTheRebuild() {
+    InstalledHost before =
+        new InstalledHost(
+            "server",
+            "10.77.0.1",
+            List.of("nfs"),
+            Map.of("nfs.directories", List.of("/data/share", "/data/newer")));
+    scenario
+        .nodes
+        .get("other")
+        .facts
+        .file(InstalledHosts.EVIDENCE, new InstalledHosts(1, List.of(before)).file().content());
+    listTheDisk();
+    server.afterApplying.put(
+        "disk /data",
+        node -> {
+          shareIs(DATA, Content.FILLED);
+          node.diskContents = DISK + "MOUNT=/data\n";
+          node.facts.mount("/dev/sdb", "/data", "xfs", 1L << 40).directory("/data/newer", "file");
+        });
+
+    rebuild(false);
+
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.events.toString()).contains("nfs has data in /data/newer");
   }
 
   @Test

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.command.InstallCommand;
 import io.groundwork.controller.command.StartCommand;
+import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.report.ExitCodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Runs other commands after a round was interrupted during the program of host a. */
@@ -51,6 +55,16 @@ class PendingReinstallTest extends ReinstallScenario {
     assertThat(reinstall()).isEqualTo(3);
     assertThat(exitOf(new InstallCommand())).isZero();
     assertThat(output()).doesNotContain("reinstall-pending");
+  }
+
+  @Test
+  void anOldSystemThatMayBeWipedIsNotRebuilt() {
+    interruptProgram();
+    RebuildOptions options = new RebuildOptions("a", null, Set.of(), false, UserConsent.GIVEN);
+
+    assertThat(exitOf(new RebuildOperation(options, this))).isEqualTo(3);
+    assertThat(output()).contains("reinstall-pending", "--boot-timeout 1s");
+    assertThat(serves("a")).isFalse();
   }
 
   @Test

@@ -97,6 +97,12 @@ public final class ChangeReview {
     }
   }
 
+  /** Does the same after disks were mounted, which may hold data that the inventory lacks. */
+  public void identifyWithDisks(PlanContext hosts) {
+    hosts.facts().keySet().forEach(identified::remove);
+    identify(hosts);
+  }
+
   /**
    * Checks the hosts, lets the command plan, and checks what it intends.
    *

@@ -123,7 +123,7 @@ public final class Exemptions {
               List.of(REMOVAL, TAKEOVERS, NEEDED_COMPONENTS, CLOCKS),
               "it takes hosts out of service as a reboot does; what would refuse their rebuild must refuse it before"),
           new Exemption(
-              List.of(ChangingCommand.REINSTALL, REBUILD, REMOVE_DEAD_HOST),
+              List.of(ChangingCommand.REINSTALL, REMOVE_DEAD_HOST),
               List.of(ReviewCheck.REINSTALL_PENDING),
               "it brings such a host back, or removes a lost one without which the round cannot continue"),
           new Exemption(

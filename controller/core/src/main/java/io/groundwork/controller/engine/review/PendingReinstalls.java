@@ -16,7 +16,7 @@ import java.util.List;
 record PendingReinstalls(RunContext context, PlanContext hosts) {
   private static final String CHECK = "reinstall-pending";
 
-  List<Finding> findings() {
+  List<Finding> findings(ChangingCommand command, Target target) {
     if (hosts.facts().values().stream().noneMatch(ReinstallRecord::hasFormerSystem)) {
       return List.of();
     }
@@ -25,11 +25,20 @@ record PendingReinstalls(RunContext context, PlanContext hosts) {
     return hosts.inventory().hosts().values().stream()
         .filter(host -> hosts.facts().containsKey(host.name()))
         .filter(host -> record.of(host).mayBeReplaced(hosts.facts(host)))
+        // A rebuild brings a new system back, and the round may need that of another host.
+        .filter(
+            host ->
+                command != ChangingCommand.REBUILD
+                    || (target.hosts().contains(host.name()) && awaitsWipe(host, record.of(host))))
         // The entry of a removed host stays, and a new one may have its address.
         .filter(
             host -> installed.serial() == 0 || installed.find(hosts.inventory(), host).isPresent())
         .map(host -> finding(host, record.of(host)))
         .toList();
+  }
+
+  private boolean awaitsWipe(Host host, HostProgress progress) {
+    return !progress.hasNewSystem() && progress.formerSystem().matches(hosts.facts(host));
   }
 
   private Finding finding(Host host, HostProgress progress) {

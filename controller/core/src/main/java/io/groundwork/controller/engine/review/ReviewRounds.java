@@ -113,7 +113,7 @@ final class ReviewRounds {
           PendingTakeovers.hasBegun(hosts) ? List.of() : PendingTakeovers.refusals(hosts);
       case TAKEOVER_FINISHED ->
           PendingTakeovers.hasBegun(hosts) ? PendingTakeovers.refusals(hosts) : List.of();
-      case REINSTALL_PENDING -> new PendingReinstalls(own, hosts).findings();
+      case REINSTALL_PENDING -> new PendingReinstalls(own, hosts).findings(command, target);
       case FORMER_MEMBERS -> components.formerMembers(hosts);
       case REQUIREMENTS -> components.requirements(hosts);
       case EDITS -> components.edits(hosts);
