@@ -3,9 +3,14 @@ package io.groundwork.controller.component.security;
 import static io.groundwork.controller.component.security.RenewedCluster.SECURITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
+import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +48,27 @@ class PartialRenewalTest {
     }
     assertThat(cluster.install()).isEmpty();
     assertThat(cluster.install(limited)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 1"})
+  void aRunWithoutDriftWarnsOfThePasswordThatStaysValid(String renewal, int warnings) {
+    cluster.hosts.remove(RenewedCluster.CONNECT + "/mirrors");
+    cluster.install();
+    cluster.hosts.set(SECURITY + "/users/ann/renewal", renewal);
+    RunScenario scenario = new RunScenario(cluster.hosts);
+    scenario.only = List.of("security");
+    scenario
+        .nodes
+        .values()
+        .forEach(node -> node.answers = query -> new Answer.Failure("timed out", false));
+
+    scenario.run(new PlanCommand());
+
+    assertThat(scenario.events(Finding.class)).noneMatch(RunContext::isError);
+    assertThat(scenario.events(Finding.class))
+        .filteredOn(each -> each.seen().endsWith("the edited password or certificate of ann"))
+        .hasSize(warnings);
   }
 
   @Test

@@ -96,6 +96,11 @@ final class ReviewRounds {
       return switch (check) {
         case DATA -> dataReview.check(change.plan(), List.of(), losses);
         case DELETION -> losses.isEmpty() ? List.of() : records.checkDeletion();
+        // The run may leave out what an edit concerns. InCluster has no plan that could show it.
+        case CHANGES ->
+            change instanceof IntendedChange.InCluster
+                ? List.of()
+                : new ComponentRecords(context).check(command, change.plan());
         default -> List.of();
       };
     }
