@@ -10,11 +10,14 @@ import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.PlanCommand;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.fixture.Kafka4Install;
+import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +53,14 @@ class OwnedAccountsAndPortsTest {
         .filter(RunContext::isError)
         .toList()
         .toString();
+  }
+
+  private List<String> reviewBrokerOn(String limit) {
+    Findings findings = new Findings();
+    PlanContextBuilder.component("kafka")
+        .liveChecks(cluster.hosts.planContext())
+        .checkDependants(Map.of(), (component, host) -> host.equals(limit), cluster, findings);
+    return InstalledConnect.texts(findings.all());
   }
 
   @Test
@@ -162,6 +173,31 @@ class OwnedAccountsAndPortsTest {
     assertThat(plan("kafka")).contains("port-in-use", "the worker of Kafka Connect on c1");
     cluster.dropRole();
     assertThat(plan()).contains("port-in-use", "Give this host the role kafka-connect again");
+  }
+
+  @Test
+  void aPortThatAnEarlierRunHasClosedIsNoWayToTheBrokers() {
+    cluster.install().hosts.set("/components/kafka/port", "9192");
+    for (String host : List.of("node1", "node2")) {
+      assertThat(reviewBrokerOn(host)).isEmpty();
+      new Kafka4Install(cluster.hosts).start("kafka", host);
+    }
+
+    assertThat(reviewBrokerOn("node3")).hasSize(2).allMatch(each -> each.contains(":9092"));
+    assertThat(cluster.reviewBrokers()).hasSize(2);
+    assertThat(cluster.reviewBrokers(Worker.NAME)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node1:9192, 0", "node1:9292, 0", "node1:443, 0", "node1:9392, 1"})
+  void aSecondAddressHelpsIfTheBrokerHasItsPortAfterTheRun(String second, int refusals) {
+    cluster.hosts.set(
+        "/components/kafka/listeners",
+        "{outside: {port: 9292, advertised_port: 443, login: none}}");
+    cluster.install().hosts.set("/components/kafka/port", "9192");
+    cluster.store("theirs", Map.of("bootstrap.servers", "node1:9092," + second), State.RUNNING);
+
+    assertThat(cluster.reviewBrokers(Worker.NAME)).hasSize(refusals);
   }
 
   @ParameterizedTest

@@ -50,10 +50,11 @@ record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
     for (ServiceAddress server : connection.servers()) {
       for (Broker broker : brokers.all()) {
         if (leadsTo(server, broker)) {
-          if (!closed(broker).contains(server.port())) {
+          if (closed(broker).contains(server.port())) {
+            losesOne = true;
+          } else if (keeps(broker, server.port())) {
             return false;
           }
-          losesOne = true;
         }
       }
     }
@@ -67,10 +68,22 @@ record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
             .anyMatch(own -> IpAddresses.isSameAddress(own, server.host()));
   }
 
-  private List<Integer> closed(Broker broker) {
-    if (!isInRun.test(Broker.NAME, broker.name()) || KeptListeners.of(broker.host()).isPresent()) {
-      return List.of();
-    }
+  /**
+   * Checks whether the broker answers at a port that this run does not close: an earlier run may
+   * have closed it. The ports of a broker with kept listeners are not judged.
+   */
+  private boolean keeps(Broker broker, int port) {
+    Map<String, ServiceAddress> started = broker.process().listeners();
+    boolean getsWanted = isInRun.test(Broker.NAME, broker.name()) || started.isEmpty();
+    return KeptListeners.of(broker.host()).isPresent()
+        || broker.networks().stream()
+            .anyMatch(each -> each.port() == port || each.advertisedPort() == port)
+        || (getsWanted
+            ? wanted(broker).containsValue(port)
+            : started.values().stream().anyMatch(each -> each.port() == port));
+  }
+
+  private static Map<String, Integer> wanted(Broker broker) {
     Map<String, Integer> wanted = new HashMap<>();
     EncryptionStage stage = broker.listeners().wanted();
     if (stage.isPlain()) {
@@ -81,6 +94,14 @@ record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
       wanted.put(KafkaListeners.SCRAM, security.scramPort());
       wanted.put(KafkaListeners.CERTIFICATE, security.certificatePort());
     }
+    return wanted;
+  }
+
+  private List<Integer> closed(Broker broker) {
+    if (!isInRun.test(Broker.NAME, broker.name()) || KeptListeners.of(broker.host()).isPresent()) {
+      return List.of();
+    }
+    Map<String, Integer> wanted = wanted(broker);
     List<Integer> closed = new ArrayList<>();
     for (String name :
         List.of(KeptListeners.PLAINTEXT, KafkaListeners.SCRAM, KafkaListeners.CERTIFICATE)) {
