@@ -109,6 +109,43 @@ class PartialRenewalTest {
         .isEqualTo(new KeyGeneration(first.number(), 2));
   }
 
+  @Test
+  void theEarlierFileLocksOutTheKeysThatAKilledRunHasRetired() {
+    cluster.install();
+    TlsParty stolen = cluster.members.reloaded("node2", "kafka");
+    killRenewal();
+    cluster.hosts.set(SECURITY + "/renewal", "1");
+
+    assertThat(cluster.members.keys().due()).isEqualTo(ClusterKeys.Reason.RENEWAL);
+    assertThat(cluster.members.retire()).isEqualTo(2);
+    assertThat(stolen.reaches(cluster.members.reloaded("node1", "kafka"))).isFalse();
+
+    cluster.hosts.set(SECURITY + "/renewal", "2");
+    assertThat(cluster.members.keys().due()).as("the number that the warning advises").isNull();
+  }
+
+  @Test
+  void aWorkersOwnRenewalLocksKeysOutAtOnceAndNotWhenItsHostLeaves() {
+    cluster.install();
+    cluster.hosts.set("/hosts/c2/security", "{renewal: 2}");
+    assertThat(cluster.members.retire()).isEqualTo(2);
+    cluster.install();
+    assertThat(cluster.members.keys().due()).isNull();
+
+    cluster.hosts.remove("/hosts/c2");
+    assertThat(cluster.members.keys().due()).isNull();
+  }
+
+  @Test
+  void aWorkersOwnRenewalThatVersion120HasInstalledRestartsNoMember() {
+    cluster.hosts.set("/hosts/c2/security", "{renewal: 2}");
+    cluster.installReleased();
+    assertThat(cluster.members.keys().due()).isNull();
+
+    cluster.install();
+    assertThat(cluster.members.keys().due()).isNull();
+  }
+
   private void killRenewal() {
     cluster.hosts.set(SECURITY + "/renewal", "2");
     cluster.isKilled = true;

@@ -103,8 +103,24 @@ public final class ClusterKeys {
     return new KeyGeneration(Math.max(number, retired.generation()) + 1, highestRenewal());
   }
 
+  /**
+   * A recorded renewal counts whatever the inventory says, because its run may have been killed.
+   * One from before the first record does not: it may be that of a worker, which renewed no key.
+   */
   private int highestRenewal() {
-    return members.stream().mapToInt(ClusterKeys::renewal).max().orElse(1);
+    Credentials credentials = Credentials.of(planContext);
+    return credentials.renewal() > credentials.installed().base()
+        ? credentials.renewal()
+        : members.stream().mapToInt(ClusterKeys::renewal).max().orElse(1);
+  }
+
+  /** Keys that complete a recorded renewal count as its own, so listing it restarts nothing. */
+  private int renewalOfNextKey(Host host) {
+    int highest = highestRenewal();
+    return highest > stage.used().renewal()
+            && highest > Credentials.listedRenewal(planContext.inventory())
+        ? highest
+        : renewal(host);
   }
 
   private static int renewal(Host host) {
@@ -170,7 +186,8 @@ public final class ClusterKeys {
           acceptsFormer()
               ? new StartedKeys(new KeyStage(used, null), each.keys().renewal())
               : new StartedKeys(
-                  new KeyStage(generationAfter(used.number()), used), renewal(each.host()));
+                  new KeyStage(generationAfter(used.number()), used),
+                  renewalOfNextKey(each.host()));
       facts.computeIfPresent(each.host().name(), (name, own) -> next.in(own, each.service()));
     }
     return new PlanContext(

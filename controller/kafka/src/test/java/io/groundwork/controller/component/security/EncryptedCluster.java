@@ -89,7 +89,7 @@ public final class EncryptedCluster {
   }
 
   private void assertRestartedMemberIsInTouch(String host) {
-    for (String other : cluster.hosts()) {
+    for (String other : keys().members()) {
       for (String key : running.keySet()) {
         if (key.startsWith(host + " ")
             && !other.equals(host)
