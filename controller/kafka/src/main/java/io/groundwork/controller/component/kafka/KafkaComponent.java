@@ -182,7 +182,6 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
         .ifPresent(
             brokers -> {
               new BrokerEdits(planContext, brokers, findings).check();
-
               new MigrationChecks(planContext, brokers, findings).check();
             });
   }
@@ -200,7 +199,8 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
 
   @Override
   public LiveStages liveStages(RunControl run) {
-    return new CombinedStages(List.of(new AccountStages(run), new ReplicaMoveStages(run)));
+    return new CombinedStages(
+        List.of(new UnlistedMembers(run), new AccountStages(run), new ReplicaMoveStages(run)));
   }
 
   @Override

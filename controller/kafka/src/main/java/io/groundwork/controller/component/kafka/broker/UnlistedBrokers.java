@@ -43,6 +43,13 @@ public final class UnlistedBrokers {
         : Optional.of(new AllListed(brokers).phase());
   }
 
+  /** Returns the check of a cluster that has no such gate, because the review asks it. */
+  public static Optional<DeferredCheck> ofServing(PlanContext planContext) {
+    return Brokers.of(planContext)
+        .filter(brokers -> brokers.isServing(planContext) && !brokers.isNew(planContext))
+        .map(AllListed::new);
+  }
+
   private record AllListed(Brokers brokers) implements DeferredCheck {
     @Override
     public String name() {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the voters that the inventory has lost: their host, their role, or their id. */
-record UnlistedVoters(Controllers controllers) implements DeferredCheck {
+public record UnlistedVoters(Controllers controllers) implements DeferredCheck {
   private static final int QUORUM_MILLIS = 4000;
 
   void review(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
@@ -32,6 +32,14 @@ record UnlistedVoters(Controllers controllers) implements DeferredCheck {
   /** Returns the gate after the start of controllers that the review could not ask. */
   Optional<Phase> gate(PlanContext planContext) {
     return canDiffer(planContext) && !isRunning() ? Optional.of(phase()) : Optional.empty();
+  }
+
+  /** Returns the check of controllers that have no such gate, because the review asks them. */
+  public static Optional<DeferredCheck> ofRunning(PlanContext planContext) {
+    return Controllers.of(planContext)
+        .map(UnlistedVoters::new)
+        .filter(voters -> canDiffer(planContext) && voters.isRunning())
+        .map(DeferredCheck.class::cast);
   }
 
   private static boolean canDiffer(PlanContext planContext) {
