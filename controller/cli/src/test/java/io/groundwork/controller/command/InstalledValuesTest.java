@@ -318,6 +318,31 @@ class InstalledValuesTest {
     assertRefused("reset", "nfs has data in /srv/pv1");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "nfs, /data/kafka, /data/kafka, true",
+    "nfs, /data/kafka, /new, true",
+    "nfs, /data2/kafka, /data2/kafka, false",
+    "kafka, /data/kafka, /data/kafka, false"
+  })
+  void theDataOfAComponentThatStaysAreNotDeletedWithAnExportAboveThem(
+      String component, String installed, String listed, boolean isRefused) {
+    cluster
+        .set("/hosts/node1/roles", "[kafka, kafka-controller, nfs]")
+        .set("/hosts/node1/kafka/log_dirs", "[" + installed + "]")
+        .set("/components/nfs/exports", "[{path: /data, clients: {10.77.0.0/24: [rw]}}]");
+    record();
+    cluster.set("/hosts/node1/kafka/log_dirs", "[" + listed + "]");
+    only = List.of(component);
+
+    assertThat(errors("reset --delete-data")).isEmpty();
+
+    assertThat(run.exit()).isEqualTo(isRefused ? 3 : 0);
+    assertThat(run.events(Finding.class))
+        .filteredOn(each -> each.seen().endsWith("/data, which contains /data/kafka of kafka"))
+        .hasSize(isRefused ? 1 : 0);
+  }
+
   @Test
   void anotherVolumeIsNotDeleted() {
     cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");

@@ -153,6 +153,7 @@ final class ReviewRounds {
     IntendedChange.Removal removal = change.removal();
     if (removal != null && change.deletesData()) {
       findings.addAll(dataReview.checkDeletion(removal));
+      findings.addAll(new NestedDirectories(context, removal).findings());
     }
     return findings;
   }
