@@ -266,6 +266,51 @@ class MissingDataTest {
     assertRefused("data-gone");
   }
 
+  /** Lets the runtime format a blank disk in place of the one that had the export. */
+  private void replaceDisk(String mount) {
+    DirectoryState then =
+        new DirectoryState(new FileSystemId(mount, "xfs", "one"), Content.FILLED, 7);
+    setRecord(DataRecord.NONE.with("keeper", declared().directory(), then).text());
+    now(SYSTEM, Content.EMPTY);
+    DataDisk disk = new DataDisk("/dev/vdb", mount, "one");
+    scenario.run.phase(scenario.run.components.get("runtime"), "Disks", disk);
+    scenario.node("c").differs(disk, "file system");
+    scenario.run.only = List.of("runtime");
+  }
+
+  @Test
+  void aBlankDiskThatWouldPassForAnExportIsFormattedOnlyWithLose() {
+    replaceDisk(PATH);
+    install();
+    assertRefused("would format a blank disk", "Leave out --only", "install --lose " + NAME);
+
+    scenario.run.events.clear();
+    scenario.run.only = List.of();
+    install("--lose", NAME);
+    assertThat(scenario.errors()).isEmpty();
+  }
+
+  @Test
+  void aBlankDiskThatWouldLackTheExportMayBeFormattedAlone() {
+    replaceDisk("/data");
+    install();
+    assertThat(scenario.errors()).isEmpty();
+  }
+
+  @Test
+  void aBlankDiskDoesNotPassForAnExportThatIsListedAgainLater() {
+    replaceDisk(PATH);
+    scenario.keeper.dataDirectories.clear();
+    scenario.node("c").facts.wipe(DataEvidence.directory(PATH));
+
+    install();
+
+    var entry =
+        recordChanges().get(0).appliedTo(DataRecord.NONE, Map.of()).entry(PATH).orElseThrow();
+    assertThat(entry.difference(new DirectoryState(entry.fileSystem(), Content.EMPTY, 7)))
+        .isPresent();
+  }
+
   @Test
   void anEmptyDirectoryMayGetADiskLater() {
     DirectoryState empty = new DirectoryState(SYSTEM, Content.EMPTY, 7);

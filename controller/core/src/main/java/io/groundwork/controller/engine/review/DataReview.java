@@ -70,6 +70,8 @@ final class DataReview {
       } else if (decisions.moved().contains(gone.name()) && gone.mayBeEmptyCopy()) {
         findings.add(accept(gone, "it counts as the copy of an empty directory", "--moved"));
         losses.add(gone.name() + " is empty; any files that it had are given up.");
+      } else if (isHiddenByFormatting(plan, gone)) {
+        findings.add(formatted(gone));
       } else {
         mountedBy(plan, gone)
             .ifPresentOrElse(disk -> awaited.put(gone, disk), () -> refused.add(gone));
@@ -147,6 +149,23 @@ final class DataReview {
     accepted.add(gone);
     String action = "No action needed: " + option + " names it.";
     return Finding.warning(gone.host(), MissingData.CHECK, gone.seen(), result, action);
+  }
+
+  /** Checks whether the run formats the disk of a directory whose component it leaves out. */
+  private boolean isHiddenByFormatting(ClusterPlan plan, GoneDirectory gone) {
+    RecordedDirectory recorded = gone.recorded();
+    return recorded != null
+        && !context.selectedComponents().contains(gone.declared().component())
+        && DataRecords.matchesBlankDisk(plan, gone.host(), recorded);
+  }
+
+  private static Finding formatted(GoneDirectory gone) {
+    return Finding.error(
+        gone.host(),
+        MissingData.CHECK,
+        gone.seen(),
+        "this run would format a blank disk there, which would then pass for the one with the data",
+        "Leave out --only. " + gone.finding(Level.ERROR).action());
   }
 
   private static boolean isExplained(GoneDirectory gone, List<Finding> members) {
