@@ -19,6 +19,14 @@ public interface DeferredCheck extends Gate {
    */
   List<Finding> findings(NodeQueries nodeQueries) throws IOException;
 
+  /**
+   * Checks whether it judges edits of its component's {@link InstalledValues}. The hosts then keep
+   * the recorded values until the run has succeeded.
+   */
+  default boolean judgesInstalledValues() {
+    return false;
+  }
+
   @Override
   default boolean isPrecondition() {
     return true;

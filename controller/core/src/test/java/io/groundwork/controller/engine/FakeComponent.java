@@ -62,6 +62,7 @@ public class FakeComponent implements InstalledValues, StorageProvider {
   public @Nullable String changeSinceTakeover;
   public final List<String> dataDirectories = new ArrayList<>();
   public final List<String> startedDirectories = new ArrayList<>();
+  public final Map<String, String> settings = new LinkedHashMap<>();
   public DataDirectory.Kind dataKind = DataDirectory.Kind.MEMBER;
   public final FakeRecovery recovery;
   public final List<String> needs = new ArrayList<>();
@@ -136,6 +137,11 @@ public class FakeComponent implements InstalledValues, StorageProvider {
   @Override
   public List<String> installedDirectories(Facts facts) {
     return startedDirectories;
+  }
+
+  @Override
+  public Map<String, String> listedSettings(Host host) {
+    return settings;
   }
 
   @Override

@@ -122,12 +122,16 @@ public record InstalledHost(
     Map<String, String> settings = new TreeMap<>();
     marks.forEach(
         (key, values) -> {
-          if (component(key).equals(component)) {
+          if (component(key).equals(component) && isSetting(key)) {
             settings.put(key.substring(component.length() + 1), String.join(", ", values));
           }
         });
-    settings.keySet().removeAll(Set.of(PORTS, DIRECTORIES, KEPT, MACHINE));
     return settings;
+  }
+
+  /** Checks whether a mark is one of the {@link #settings}. */
+  public static boolean isSetting(String key) {
+    return Stream.of(PORTS, DIRECTORIES, KEPT, MACHINE).noneMatch(kind -> key.endsWith("." + kind));
   }
 
   /** Returns the first TCP port of each range on which its components listen. */

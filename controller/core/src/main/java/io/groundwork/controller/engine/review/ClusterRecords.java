@@ -198,7 +198,7 @@ final class ClusterRecords {
    *
    * @param further other records by host, which are written in the same request
    */
-  void write(ClusterPlan plan, UncheckedDisks disks, List<Map<String, Resource>> further) {
+  void write(ClusterPlan plan, RecordableMarks allowed, List<Map<String, Resource>> further) {
     PlanContext hosts = plan.planContext();
     Set<String> selected = context.scope().selectedComponents();
     // A host that joins a renamed cluster gets the name that the others have.
@@ -209,8 +209,8 @@ final class ClusterRecords {
       ClusterRecord old = ClusterRecord.of(hosts.facts(described));
       Map<String, List<String>> marks = new TreeMap<>(old == null ? Map.of() : old.marks());
       marks.keySet().removeIf(key -> selected.contains(component(key)));
-      disks
-          .leaveOut(
+      allowed
+          .of(
               host,
               ClusterRecord.marksOf(context.runInputs().components(), hosts, host),
               old == null ? Map.of() : old.marks())

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -42,8 +43,12 @@ final class DataRecords {
     this.context = context;
   }
 
-  /** Records the directories of the selected components, before a plan is applied. */
-  Map<String, Resource> begin(ClusterPlan plan, DataReview review) {
+  /**
+   * Records the directories of the selected components, before a plan is applied.
+   *
+   * @param unreviewed the components whose former directories stay in use until the run succeeds
+   */
+  Map<String, Resource> begin(ClusterPlan plan, DataReview review, Set<String> unreviewed) {
     MissingData missing = new MissingData(context, plan.planContext());
     Map<String, Resource> changes = new TreeMap<>();
     for (Host host : missing.reached()) {
@@ -65,13 +70,18 @@ final class DataRecords {
       review.awaitedOn(host.name()).stream()
           .filter(each -> isSelected(each.component()))
           .forEach(expected::add);
+      Predicate<RecordedDirectory> isDropped =
+          each -> isSelected(each.component()) && !paths.contains(each.path());
+      Predicate<RecordedDirectory> waits =
+          each -> each.isInUse() && unreviewed.contains(each.component());
+      List<String> droppedLater = paths(data, isDropped.and(waits));
       RecordedData change =
           new RecordedData(
               declared.stream()
                   .filter(each -> isInService(each, data))
                   .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
                   .toList(),
-              paths(data, each -> isSelected(each.component()) && !paths.contains(each.path())),
+              paths(data, isDropped.and(waits.negate())),
               forgotten,
               expected);
       DataRecord after = change.appliedTo(data.record(), states(declared, data));
@@ -80,8 +90,9 @@ final class DataRecords {
       }
       List<Declared> used =
           declared.stream().filter(each -> isUsedAfter(plan, host, each.directory())).toList();
-      if (!used.stream().allMatch(each -> isFinal(after, data, each.directory().path()))) {
-        pending.put(host.name(), new RecordedData(used, List.of(), List.of()));
+      if (!droppedLater.isEmpty()
+          || !used.stream().allMatch(each -> isFinal(after, data, each.directory().path()))) {
+        pending.put(host.name(), new RecordedData(used, droppedLater, List.of()));
       }
     }
     return changes;

@@ -66,7 +66,7 @@ final class HostRecords {
    *
    * @param target stays as it is recorded until its removal is complete
    */
-  Map<String, Resource> installing(ClusterPlan plan, Target target, UncheckedDisks disks) {
+  Map<String, Resource> installing(ClusterPlan plan, Target target, RecordableMarks allowed) {
     Set<String> leaving = command == ChangingCommand.REMOVE_HOST ? target.hosts() : Set.of();
     PlanContext hosts = plan.planContext();
     planned = plan.itemsByHost().keySet();
@@ -83,8 +83,8 @@ final class HostRecords {
             new InstalledHost(
                 all.name(),
                 all.address(),
-                all.roles(),
-                disks.leaveOut(host.name(), all.marks(), recorded));
+                allowed.roles(all.roles(), old == null ? List.of() : old.roles()),
+                allowed.of(host.name(), all.marks(), recorded));
         if (old == null) {
           old = own == null ? listed : listed.withMarks(own.marks());
         }

@@ -26,13 +26,13 @@ record RunRecords(
       List<Map<String, Resource>> further =
           new ArrayList<>(new ComponentRecords(context).changes(change.plan()));
       further.add(history.records(change.plan()));
-      further.add(data.begin(change.plan(), review));
+      RecordableMarks marks = RecordableMarks.before(context, change.plan());
+      further.add(data.begin(change.plan(), review, marks.unreviewed()));
       cluster.apply(List.of(hosts.reinstalled(change.plan())));
-      UncheckedDisks disks = UncheckedDisks.before(context, change.plan());
-      cluster.write(change.plan(), disks, further);
+      cluster.write(change.plan(), marks, further);
       cluster.reportNewName(change.plan());
       // A host that the others list before it has any record would look reinstalled.
-      cluster.apply(List.of(hosts.installing(change.plan(), target, disks)));
+      cluster.apply(List.of(hosts.installing(change.plan(), target, marks)));
     }
   }
 
@@ -41,10 +41,10 @@ record RunRecords(
   }
 
   void recordData(IntendedChange change) {
-    UncheckedDisks disks = UncheckedDisks.after(context, change.plan());
-    if (!disks.equals(UncheckedDisks.before(context, change.plan()))) {
-      cluster.write(change.plan(), disks, List.of());
-      cluster.apply(List.of(hosts.installing(change.plan(), target, disks)));
+    RecordableMarks marks = RecordableMarks.after(context, change.plan());
+    if (!marks.equals(RecordableMarks.before(context, change.plan()))) {
+      cluster.write(change.plan(), marks, List.of());
+      cluster.apply(List.of(hosts.installing(change.plan(), target, marks)));
     }
     cluster.apply(List.of(data.pending(), hosts.installed()));
   }

@@ -57,6 +57,11 @@ record WorkloadEdits(PlanContext planContext, String component) implements Defer
   }
 
   @Override
+  public boolean judgesInstalledValues() {
+    return true;
+  }
+
+  @Override
   public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
     AfterStart queries = new AfterStart(nodeQueries);
     Findings findings = new Findings();
