@@ -25,6 +25,9 @@ public record RecordedDirectory(
 
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
 
+  /** The type in an entry whose file system is not known. */
+  private static final String UNKNOWN = "unknown";
+
   /** File systems whose inode numbers survive a reboot. */
   private static final Set<String> LASTING_INODES =
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "overlay");
@@ -50,6 +53,20 @@ public record RecordedDirectory(
   public static RecordedDirectory awaited(
       String component, DataDirectory directory, FileSystemId disk) {
     return of(component, directory, new DirectoryState(disk, Content.FILLED, 0));
+  }
+
+  /**
+   * Returns the unused entry of a directory that the host had before it was reinstalled. Its file
+   * system is not known, so any files at its path count as its data.
+   */
+  public static RecordedDirectory ofFormerSystem(String component, String path) {
+    DataDirectory directory = new DataDirectory(path, Kind.STORE, component + ".service");
+    return new RecordedDirectory(
+        component, directory, false, new FileSystemId(path, UNKNOWN, null), Expected.FILES, 0);
+  }
+
+  public boolean hasKnownFileSystem() {
+    return !fileSystem.type().equals(UNKNOWN);
   }
 
   private static Expected expected(Kind kind, DirectoryState now) {
@@ -94,6 +111,12 @@ public record RecordedDirectory(
 
   /** Says why the path no longer has the recorded data; empty if it has. */
   public Optional<String> difference(DirectoryState now) {
+    if (!hasKnownFileSystem()) {
+      String state = now.content() == Content.EMPTY ? " is empty" : " is gone";
+      return now.content() == Content.FILLED
+          ? Optional.empty()
+          : Optional.of(path() + state + ", but the host had it before it was reinstalled");
+    }
     boolean isSame = fileSystem.isSame(now.fileSystem());
     if (isSame && expected == Expected.NOTHING) {
       return Optional.empty();

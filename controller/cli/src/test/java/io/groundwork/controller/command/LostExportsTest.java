@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.RecordedData;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.facts.InstalledHost;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts' record of each other shows that a reinstalled host had an export. */
@@ -95,5 +99,54 @@ class LostExportsTest extends HostRecordScenario {
 
     assertThat(hosts.errors()).isEmpty();
     assertThat(copy("a")).isEqualTo(copy("b"));
+  }
+
+  /** Reinstalls c, and runs a command that replaces the marks of its former system. */
+  private void reinstallCAndRun(ChangingCommand command) {
+    hosts.keeper.dataKind = DataDirectory.Kind.EXPORT;
+    hosts.run(ChangingCommand.INSTALL);
+    hosts.node("c").facts.wipe("/var/lib/groundwork");
+    hosts.machines.get("c").stop(ReviewScenario.KEEPER.unit());
+    hosts.keeper.dataDirectories.set(0, "/other");
+    hosts.run(command);
+    assertThat(hosts.errors()).isEmpty();
+    for (Resource each : hosts.applied) {
+      if (each instanceof RecordedData change) {
+        hosts
+            .node("c")
+            .facts
+            .file(DataEvidence.RECORD, change.appliedTo(DataRecord.NONE, Map.of()).text());
+      }
+    }
+    hosts.keeper.dataDirectories.add(DATA);
+  }
+
+  private void installWhileCHas(DirectoryState.Content content) {
+    DirectoryState now =
+        new DirectoryState(new DirectoryState.FileSystemId("/data", "xfs", "one"), content, 7);
+    hosts.node("c").facts.file(DataEvidence.directory(DATA), now.text());
+    hosts.run(ChangingCommand.INSTALL);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REBUILD", "INSTALL", "RESET"})
+  void aLostExportIsStillNoticedAfterARunWhoseInventoryLackedIt(ChangingCommand command) {
+    reinstallCAndRun(command);
+
+    installWhileCHas(DirectoryState.Content.MISSING);
+
+    assertThat(hosts.errors())
+        .singleElement()
+        .asString()
+        .contains("before it was reinstalled", "--lose c:" + DATA);
+  }
+
+  @Test
+  void suchAnExportComesBackWithItsFilesOnAnyDisk() {
+    reinstallCAndRun(ChangingCommand.REBUILD);
+
+    installWhileCHas(DirectoryState.Content.FILLED);
+
+    assertThat(hosts.errors()).isEmpty();
   }
 }

@@ -111,10 +111,11 @@ public record InstalledHost(
     return key.endsWith("." + MACHINE);
   }
 
-  /** Checks whether an export or a volume was installed before the machine got this system. */
-  boolean hadOnFormerSystem(String component, String path, String machineId) {
-    return values(component, DIRECTORIES).contains(path)
-        && values(component, MACHINE).stream().anyMatch(former -> !former.equals(machineId));
+  /** Returns the exports or volumes that were installed before the machine got this system. */
+  List<String> onFormerSystem(String component, String machineId) {
+    return values(component, MACHINE).stream().anyMatch(former -> !former.equals(machineId))
+        ? values(component, DIRECTORIES)
+        : List.of();
   }
 
   /** Returns a component's id and further settings, by their name in the inventory. */

@@ -30,7 +30,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
   /**
    * A directory that is gone, was emptied, or lies on another file system.
    *
-   * @param recorded null if the host has no entry for it
+   * @param recorded null if the host has no entry that names its file system
    */
   public record GoneDirectory(
       String host,
@@ -139,11 +139,13 @@ public record MissingData(RunContext context, PlanContext hosts) {
     for (Declared each : declared(host)) {
       String path = each.directory().path();
       RecordedDirectory recorded = data.record().entry(path).orElse(null);
+      RecordedDirectory located =
+          recorded != null && recorded.hasKnownFileSystem() ? recorded : null;
       data.state(path)
           .ifPresent(
               now ->
                   (recorded == null ? unrecorded(host, each, now) : recorded.difference(now))
-                      .map(seen -> new GoneDirectory(host.name(), each, recorded, now, seen))
+                      .map(seen -> new GoneDirectory(host.name(), each, located, now, seen))
                       .ifPresent(gone::add));
     }
     return gone;
@@ -152,8 +154,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
   private Optional<String> unrecorded(Host host, Declared declared, DirectoryState now) {
     String path = declared.directory().path();
     if (now.content() != Content.FILLED && isOfFormerSystem(host, declared)) {
-      String state = now.content() == Content.EMPTY ? " is empty" : " is gone";
-      return Optional.of(path + state + ", but the host had it before it was reinstalled");
+      return RecordedDirectory.ofFormerSystem(declared.component(), path).difference(now);
     }
     Component component =
         Objects.requireNonNull(context.runInputs().components().get(declared.component()));
@@ -166,15 +167,27 @@ public record MissingData(RunContext context, PlanContext hosts) {
 
   /** A reinstalled machine has lost its own records, but the other hosts have theirs. */
   private boolean isOfFormerSystem(Host host, Declared declared) {
-    String machine = hosts.facts(host).machineId();
     return !declared.directory().kind().isRestoredByRebuild()
-        && InstalledHosts.join(hosts.inventory(), hosts.facts())
+        && formerDirectories(host).stream()
+            .anyMatch(
+                each ->
+                    each.component().equals(declared.component())
+                        && each.path().equals(declared.directory().path()));
+  }
+
+  /** Returns entries for the exports and volumes that a host had before it was reinstalled. */
+  public List<RecordedDirectory> formerDirectories(Host host) {
+    String machine = hosts.facts(host).machineId();
+    InstalledHost old =
+        InstalledHosts.join(hosts.inventory(), hosts.facts())
             .find(hosts.inventory(), host)
-            .filter(
-                old ->
-                    old.hadOnFormerSystem(
-                        declared.component(), declared.directory().path(), machine))
-            .isPresent();
+            .orElse(InstalledHost.blank(host.name(), host.address()));
+    return context.runInputs().components().keySet().stream()
+        .flatMap(
+            name ->
+                old.onFormerSystem(name, machine).stream()
+                    .map(path -> RecordedDirectory.ofFormerSystem(name, path)))
+        .toList();
   }
 
   /** Returns the findings about all hosts. */

@@ -70,6 +70,9 @@ final class DataRecords {
       review.awaitedOn(host.name()).stream()
           .filter(each -> isSelected(each.component()))
           .forEach(expected::add);
+      unrecordedOfFormerSystem(missing, host).stream()
+          .filter(each -> isSelected(each.component()) && !paths.contains(each.path()))
+          .forEach(expected::add);
       Predicate<RecordedDirectory> isDropped =
           each -> isSelected(each.component()) && !paths.contains(each.path());
       Predicate<RecordedDirectory> waits =
@@ -119,6 +122,7 @@ final class DataRecords {
    */
   Map<String, Resource> release(IntendedChange.Removal removal, boolean keepsData) {
     Map<String, Resource> changes = new TreeMap<>();
+    MissingData missing = new MissingData(context, removal.planContext());
     for (String host : removal.hosts()) {
       HostData data = HostData.of(removal.planContext().facts().getOrDefault(host, Facts.NONE));
       List<String> paths =
@@ -127,15 +131,40 @@ final class DataRecords {
               each ->
                   removal.components().contains(each.component())
                       && (each.isInUse() || !keepsData));
-      if (!paths.isEmpty()) {
+      List<RecordedDirectory> expected = new ArrayList<>(membersDisks(data, paths));
+      missing.reached().stream()
+          .filter(each -> keepsData && each.name().equals(host) && data.problem() == null)
+          .flatMap(each -> unrecordedOfFormerSystem(missing, each).stream())
+          .filter(each -> removal.components().contains(each.component()))
+          .forEach(expected::add);
+      if (!paths.isEmpty() || !expected.isEmpty()) {
         changes.put(
             host,
             keepsData
-                ? new RecordedData(List.of(), paths, List.of(), membersDisks(data, paths))
+                ? new RecordedData(List.of(), paths, List.of(), expected)
                 : new RecordedData(List.of(), paths, paths));
       }
     }
     return changes;
+  }
+
+  /**
+   * Returns the entries that a reinstalled host needs before a run replaces the marks of its former
+   * system. Nothing else would then show that it had these exports and volumes.
+   */
+  private static List<RecordedDirectory> unrecordedOfFormerSystem(MissingData missing, Host host) {
+    DataRecord record = HostData.of(missing.hosts().facts(host)).record();
+    List<String> podStores =
+        missing.declared(host).stream()
+            .map(Declared::directory)
+            .filter(each -> each.kind() == DataDirectory.Kind.POD_STORE)
+            .map(DataDirectory::path)
+            .toList();
+    return missing.formerDirectories(host).stream()
+        .filter(each -> record.entry(each.path()).isEmpty())
+        // Version 1.2.0 has recorded the directory above Pulsar's volumes.
+        .filter(each -> podStores.stream().noneMatch(path -> path.startsWith(each.path() + "/")))
+        .toList();
   }
 
   /** A former member's files may be deleted by hand, but must not hide on an unmounted disk. */
