@@ -229,6 +229,30 @@ class InstalledHostsTest extends HostRecordScenario {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theFilesOfAComponentThatAnInstallLeavesOutAreRecordedOnlyIfItHasUsedThem(boolean wasUsed) {
+    hosts
+        .node("a")
+        .facts
+        .directory(DATA, "photos")
+        .file(DataEvidence.directory(DATA), FILLED.text());
+    if (wasUsed) {
+      hosts.keeper.startedDirectories.add(DATA);
+    }
+    hosts.run.only = List.of("runtime");
+    hosts.run(ChangingCommand.INSTALL);
+    assertThat(copy("b").hosts().get(0).values("keeper", "directories")).hasSize(wasUsed ? 1 : 0);
+
+    hosts.run.only = List.of();
+    hosts.deletesData = true;
+    hosts.run(ChangingCommand.RESET);
+
+    assertThat(hosts.errors())
+        .hasSize(wasUsed ? 0 : 1)
+        .allMatch(error -> error.contains("which keeper has not used here"));
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"REMOVE_HOST", "REMOVE_DEAD_HOST"})
   void theOthersForgetARemovedHost(ChangingCommand command) {
     hosts.run.edits.put("/hosts/c/roles", "[keeper, broker]");

@@ -1,11 +1,18 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.DirectoryState.Content;
+import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.InstalledHost;
+import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,8 +25,10 @@ import java.util.stream.Stream;
  *
  * @param unreviewed the components whose edits a gate may still refuse. They keep their recorded
  *     roles and settings, and only gain directories, which the run may fill before it ends
+ * @param foreign by host, the directories that the run leaves out, and whose files may be anybody's
  */
-record RecordableMarks(UncheckedDisks disks, Set<String> unreviewed) {
+record RecordableMarks(
+    UncheckedDisks disks, Set<String> unreviewed, Map<String, List<Declared>> foreign) {
   static RecordableMarks before(RunContext context, ClusterPlan plan) {
     Set<String> unreviewed =
         plan.phaseList().phases().stream()
@@ -27,17 +36,55 @@ record RecordableMarks(UncheckedDisks disks, Set<String> unreviewed) {
             .filter(gate -> gate instanceof DeferredCheck check && check.judgesInstalledValues())
             .map(Gate::component)
             .collect(Collectors.toSet());
-    return new RecordableMarks(UncheckedDisks.before(context, plan), unreviewed);
+    return new RecordableMarks(
+        UncheckedDisks.before(context, plan), unreviewed, foreign(context, plan));
   }
 
   static RecordableMarks after(RunContext context, ClusterPlan plan) {
-    return new RecordableMarks(UncheckedDisks.after(context, plan), Set.of());
+    return new RecordableMarks(
+        UncheckedDisks.after(context, plan), Set.of(), foreign(context, plan));
+  }
+
+  private static Map<String, List<Declared>> foreign(RunContext context, ClusterPlan plan) {
+    MissingData data = new MissingData(context, plan.planContext());
+    Map<String, List<Declared>> foreign = new TreeMap<>();
+    for (Host host : data.reached()) {
+      boolean isPlanned = plan.itemsByHost().containsKey(host.name());
+      foreign.put(
+          host.name(),
+          data.declared(host).stream()
+              .filter(
+                  each -> !isPlanned || !context.selectedComponents().contains(each.component()))
+              .filter(each -> hasForeignFiles(context, plan.planContext().facts(host), each))
+              .toList());
+    }
+    return foreign;
+  }
+
+  /** Checks whether a directory has files, and nothing on the host shows that they are its own. */
+  private static boolean hasForeignFiles(RunContext context, Facts facts, Declared declared) {
+    String path = declared.directory().path();
+    HostData data = HostData.of(facts);
+    return data.state(path).filter(now -> now.content() == Content.FILLED).isPresent()
+        && data.record().entry(path).isEmpty()
+        && !(context.runInputs().components().get(declared.component())
+                instanceof InstalledValues values
+            && values.installedDirectories(facts).contains(path));
   }
 
   /** Returns the marks to record for a host, given those of the inventory and the recorded ones. */
   Map<String, List<String>> of(
       String host, Map<String, List<String>> listed, Map<String, List<String>> recorded) {
     Map<String, List<String>> marks = new TreeMap<>(disks.leaveOut(host, listed, recorded));
+    for (Declared each : foreign.getOrDefault(host, List.of())) {
+      String key = each.component() + "." + ClusterRecord.DIRECTORIES;
+      String path = each.directory().path();
+      if (!recorded.getOrDefault(key, List.of()).contains(path)) {
+        marks.computeIfPresent(
+            key, (unused, paths) -> paths.stream().filter(other -> !other.equals(path)).toList());
+      }
+    }
+    marks.values().removeIf(List::isEmpty);
     marks.keySet().removeIf(key -> isUnreviewed(key) && InstalledHost.isSetting(key));
     recorded.forEach(
         (key, old) -> {
