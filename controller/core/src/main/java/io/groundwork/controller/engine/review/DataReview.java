@@ -4,10 +4,13 @@ import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
+import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.ExistingDisk;
+import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The check {@link ReviewCheck#DATA}: no run goes on with a data directory that has lost its data,
@@ -90,10 +94,41 @@ final class DataReview {
     requireDeclared("--lose", decisions.lost(), missing);
     return missing.reached().stream()
         .filter(host -> removal.hosts().contains(host.name()))
-        .flatMap(host -> missing.on(host).stream())
+        .flatMap(
+            host -> Stream.concat(missing.on(host).stream(), notRestored(missing, host).stream()))
         .filter(gone -> removal.components().contains(gone.declared().component()))
         .flatMap(gone -> notDeleted(gone).stream())
         .toList();
+  }
+
+  /**
+   * Returns the directories whose disks an unfinished reinstall has kept, and has not mounted
+   * again. The new system has no record of them yet.
+   */
+  private List<GoneDirectory> notRestored(MissingData missing, Host host) {
+    PlanContext hosts = missing.hosts();
+    if (hosts.facts().values().stream().noneMatch(ReinstallRecord::hasFormerSystem)) {
+      return List.of();
+    }
+    FormerSystem former = ReinstallRecord.newest(context, hosts.facts()).of(host).former();
+    HostData data = HostData.of(hosts.facts(host));
+    List<GoneDirectory> gone = new ArrayList<>();
+    for (Declared each : missing.declared(host)) {
+      String path = each.directory().path();
+      String mount = former == null ? null : former.keptData().get(path);
+      DirectoryState now = data.state(path).orElse(null);
+      if (mount != null
+          && now != null
+          && !now.fileSystem().mountPoint().equals(mount)
+          && data.record().entry(path).filter(RecordedDirectory::hasKnownFileSystem).isEmpty()) {
+        RecordedDirectory kept =
+            RecordedDirectory.awaited(
+                each.component(), each.directory(), new FileSystemId(mount, "", null));
+        String seen = "the reinstall has kept " + path + " on " + mount + ", which is not mounted";
+        gone.add(new GoneDirectory(host.name(), each, kept, now, seen));
+      }
+    }
+    return gone;
   }
 
   private Optional<Finding> notDeleted(GoneDirectory gone) {
