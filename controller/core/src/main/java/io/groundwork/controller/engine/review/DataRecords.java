@@ -3,10 +3,8 @@ package io.groundwork.controller.engine.review;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.RecordedDirectory;
-import io.groundwork.agent.data.RecordedDirectory.Expected;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.DirectoryState;
-import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.RecordedData;
@@ -66,7 +64,8 @@ final class DataRecords {
       // A new disk over an empty directory hides nothing.
       forgotten.addAll(
           paths(data, each -> awaitsDisk(plan, host, each.path()) && isStillEmpty(each, data)));
-      List<RecordedDirectory> expected = new ArrayList<>(onReplacedDisks(plan, host, data));
+      List<RecordedDirectory> expected =
+          new ArrayList<>(BlankDisks.unlistedEntries(plan, host, data));
       review.awaitedOn(host.name()).stream()
           .filter(each -> isSelected(each.component()))
           .forEach(expected::add);
@@ -221,45 +220,6 @@ final class DataRecords {
                 (resource instanceof DataDisk blank && PathFileSystem.isWithin(path, blank.path()))
                     || (resource instanceof ExistingDisk disk
                         && PathFileSystem.isWithin(path, disk.path())));
-  }
-
-  /**
-   * Checks whether an entry may match a disk that the plan formats. That disk gets the UUID of the
-   * one that it replaces, and its empty root directory has the same inode.
-   */
-  static boolean matchesBlankDisk(ClusterPlan plan, String host, RecordedDirectory entry) {
-    return plan.items(host).stream()
-        .anyMatch(
-            item ->
-                item.resource() instanceof DataDisk disk
-                    && item.observation().drift().has("file system")
-                    && disk.path().equals(entry.path())
-                    && entry
-                        .difference(
-                            new DirectoryState(
-                                new FileSystemId(disk.path(), "xfs", disk.uuid()),
-                                DirectoryState.Content.EMPTY,
-                                entry.inode()))
-                        .isEmpty());
-  }
-
-  /** Returns the entries of unlisted directories, so that they do not match a blank disk later. */
-  private static List<RecordedDirectory> onReplacedDisks(
-      ClusterPlan plan, Host host, HostData data) {
-    return data.record().entries().stream()
-        .filter(each -> data.state(each.path()).isEmpty())
-        .filter(each -> each.expected() == Expected.SAME_DIRECTORY)
-        .filter(each -> matchesBlankDisk(plan, host.name(), each))
-        .map(
-            each ->
-                new RecordedDirectory(
-                    each.component(),
-                    each.directory(),
-                    false,
-                    each.fileSystem(),
-                    each.expected(),
-                    0))
-        .toList();
   }
 
   private static boolean isStillEmpty(RecordedDirectory entry, HostData data) {

@@ -191,7 +191,7 @@ final class DataReview {
     RecordedDirectory recorded = gone.recorded();
     return recorded != null
         && !context.selectedComponents().contains(gone.declared().component())
-        && DataRecords.matchesBlankDisk(plan, gone.host(), recorded);
+        && BlankDisks.matches(plan, gone.host(), recorded);
   }
 
   private static Finding formatted(GoneDirectory gone) {
