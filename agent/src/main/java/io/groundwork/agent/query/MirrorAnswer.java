@@ -103,6 +103,7 @@ public sealed interface MirrorAnswer extends Answer {
   /** What can be wrong with a topic or group. */
   enum Flaw {
     TOPIC_UNKNOWN,
+    TOPIC_HIDDEN,
     TOPIC_MISSING,
     TOPIC_RECREATED,
     TOPIC_FOREIGN,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,6 +33,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** One cluster of a mirror, with the clients of one query. */
@@ -96,6 +98,22 @@ final class ClusterClient implements AutoCloseable {
       throws UnansweredException, InterruptedException {
     AdminFutures.await(future, what + " at " + login.servers(), tolerated, deadline);
     return !future.isCompletedExceptionally();
+  }
+
+  /** Waits for a request about a topic, which need not exist, and returns true if ACLs deny it. */
+  boolean isDenied(KafkaFuture<?> future, String what)
+      throws UnansweredException, InterruptedException {
+    AdminFutures.await(
+        future,
+        what + " at " + login.servers(),
+        List.of(UnknownTopicOrPartitionException.class, AuthorizationException.class),
+        deadline);
+    try {
+      Object unused = future.get();
+      return false;
+    } catch (ExecutionException e) {
+      return ClientErrors.root(e) instanceof AuthorizationException;
+    }
   }
 
   String clusterId() throws UnansweredException, InterruptedException {

@@ -74,14 +74,25 @@ final class ClusterComparison {
         findDeletedKeys(topic);
       }
     }
-    selection.topics().literals().stream()
-        .filter(name -> selection.hasTopic(name) && !topics.containsKey(name))
-        .forEach(name -> add(Flaw.TOPIC_UNKNOWN, name));
+    findUnlistedTopics(topics.keySet());
     findForeignTopics(topics.keySet(), copies);
     int groups = compareGroups();
     Map<Flaw, NameSample> samples = new TreeMap<>();
     flaws.forEach((flaw, names) -> samples.put(flaw, NameSample.of(names)));
     return new MirrorAnswer.Readiness(topics.size(), groups, backlog, samples);
+  }
+
+  /** The backlog leaves these out, although a hidden topic may have newer messages. */
+  private void findUnlistedTopics(Set<String> listed)
+      throws UnansweredException, InterruptedException {
+    Set<String> known = new HashSet<>(topicIds.keySet());
+    known.addAll(progress.topics());
+    Set<String> hidden = new HiddenTopics(selection, source).find(known, listed);
+    hidden.forEach(name -> add(Flaw.TOPIC_HIDDEN, name));
+    selection.topics().literals().stream()
+        .filter(
+            name -> selection.hasTopic(name) && !listed.contains(name) && !hidden.contains(name))
+        .forEach(name -> add(Flaw.TOPIC_UNKNOWN, name));
   }
 
   /**

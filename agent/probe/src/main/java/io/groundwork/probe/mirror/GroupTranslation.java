@@ -3,6 +3,7 @@ package io.groundwork.probe.mirror;
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
@@ -52,6 +53,15 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
     var readersHere = readers(target, selection::writes);
     Map<TopicPartition, Set<String>> outdated = outdated(readers, readersHere);
     SortedMap<String, TopicDescription> topics = source.topics(selection::hasTopic);
+    Set<String> hidden =
+        new HiddenTopics(selection, source).find(progress.topics(), topics.keySet());
+    if (!hidden.isEmpty()) {
+      throw new UnansweredException(
+          "the mirror's user may no longer see "
+              + NameSample.of(hidden)
+              + " in the source; restore its ACLs, or add these to exclude",
+          true);
+    }
     SortedMap<String, TopicDescription> copies = target.topics(selection::writes);
     Map<TopicPartition, Bounds> sourceBounds = source.bounds(topics.values());
     Map<TopicPartition, Bounds> targetBounds = target.bounds(copies.values());

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** How far a mirror has read its source. */
@@ -44,6 +46,11 @@ final class MirrorProgress {
   /** Adds the last pairs, which are often newer, and can be read while no worker runs. */
   void addPairs(Map<TopicPartition, OffsetPairs> pairs) {
     pairs.forEach((partition, own) -> copied.merge(partition, own.last().source(), Long::max));
+  }
+
+  /** Returns the topics of which the mirror has copied messages. */
+  Set<String> topics() {
+    return copied.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
   }
 
   /** Returns the offset of the last copied message; -1 if there is none. */

@@ -21,10 +21,11 @@ class ClusterComparisonTest {
           .checkpoint("shop", "orders", 10, 10);
 
   private MirrorSelection selection = FakeCluster.selection("", "*");
+  private Map<String, String> topicIds = Map.of();
 
   private Map<Flaw, NameSample> flaws() throws UnansweredException, InterruptedException {
     return new ClusterComparison(
-            selection, Map.of(), new MirrorProgress(), source.client(), target.client())
+            selection, topicIds, new MirrorProgress(), source.client(), target.client())
         .compare()
         .flaws();
   }
@@ -104,5 +105,32 @@ class ClusterComparisonTest {
         selection.withTopics(
             new NamePatterns(List.of("*", "audit")), new NamePatterns(List.of("audit")));
     assertThat(flaws()).as("once it is excluded").isEmpty();
+  }
+
+  @Test
+  void aCopiedTopicThatTheUserMayNoLongerSeeIsNamedUntilItIsLeftOut()
+      throws UnansweredException, InterruptedException {
+    target.write("audit", 0, 5).pair("audit", 4, 4);
+    assertThat(flaws()).as("while it is only deleted").isEmpty();
+
+    source.hide("audit");
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_HIDDEN, "audit"));
+
+    selection = selection.withTopics(selection.topics(), new NamePatterns(List.of("audit")));
+    assertThat(flaws()).as("once it is excluded").isEmpty();
+    selection = selection.withTopics(new NamePatterns(List.of("orders")), NamePatterns.NONE);
+    assertThat(flaws()).as("once it is not selected").isEmpty();
+  }
+
+  @Test
+  void aHiddenTopicWithoutCopiesIsKnownByItsRecordedId()
+      throws UnansweredException, InterruptedException {
+    selection =
+        selection.withTopics(new NamePatterns(List.of("orders", "audit")), NamePatterns.NONE);
+    source.hide("audit");
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_UNKNOWN, "audit"));
+
+    topicIds = Map.of("audit", "some-id");
+    assertThat(flaws()).isEqualTo(only(Flaw.TOPIC_HIDDEN, "audit"));
   }
 }

@@ -12,11 +12,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.DescribeTopicsResult;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsResult;
@@ -31,7 +34,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,7 @@ final class FakeCluster {
   private final Map<String, Integer> starts = new HashMap<>();
   private final Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = new HashMap<>();
   private final Map<TopicPartition, Long> positions = new HashMap<>();
+  private final Set<String> hidden = new HashSet<>();
 
   /** Selects all topics, and these groups. */
   static MirrorSelection selection(String prefix, String... groups) {
@@ -91,6 +97,13 @@ final class FakeCluster {
         ConfigSource.DYNAMIC_TOPIC_CONFIG,
         "cleanup.policy",
         "compact");
+    return this;
+  }
+
+  /** Takes the user's ACLs on a topic away. */
+  FakeCluster hide(String topic) {
+    topics.topics.remove(topic);
+    hidden.add(topic);
     return this;
   }
 
@@ -188,6 +201,14 @@ final class FakeCluster {
         ((Map<?, ?>) arguments[0])
             .forEach((each, which) -> answers.put(each, offset((TopicPartition) each, which)));
         return FakeAdmin.create(ListOffsetsResult.class, answers);
+      }
+      case "describeTopics" -> {
+        answers.putAll(
+            ((DescribeTopicsResult) method.invoke(topics.admin(), arguments)).topicNameValues());
+        KafkaFutureImpl<Object> denied = new KafkaFutureImpl<>();
+        denied.completeExceptionally(new TopicAuthorizationException("denied"));
+        hidden.forEach(topic -> answers.replace(topic, denied));
+        return FakeAdmin.create(DescribeTopicsResult.class, null, answers);
       }
       case "listGroups" -> {
         List<GroupListing> all =

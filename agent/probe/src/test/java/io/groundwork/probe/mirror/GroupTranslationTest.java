@@ -1,6 +1,7 @@
 package io.groundwork.probe.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.mirror.GroupPosition.Basis;
 import io.groundwork.agent.mirror.MirrorSelection;
@@ -179,5 +180,12 @@ class GroupTranslationTest {
     assertThat(notes.lastCopyMillis()).isEqualTo(9);
     target.expire("prod.orders", 10);
     assertThat(notes.lastCopyMillis()).isNull();
+  }
+
+  @Test
+  void aCopiedTopicThatTheUserMayNoLongerSeeIsNotPassedOver() {
+    source.hide("orders");
+
+    assertThatThrownBy(this::planned).hasMessageContaining("may no longer see orders");
   }
 }

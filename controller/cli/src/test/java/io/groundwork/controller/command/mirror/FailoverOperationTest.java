@@ -175,6 +175,40 @@ class FailoverOperationTest extends MirrorCommands {
     assertThat(output).contains("kafka-connect.mirrors.prod.exclude");
   }
 
+  private void hideOrders() {
+    clusters.answers.put(
+        MirrorQuery.Compare.class,
+        new MirrorAnswer.Readiness(
+            0,
+            0,
+            new MirrorAnswer.Backlog(0, 0, NameSample.NONE),
+            Map.of(MirrorAnswer.Flaw.TOPIC_HIDDEN, NameSample.of(List.of("orders")))));
+  }
+
+  @Test
+  void aSourceTopicThatTheUserMayNoLongerSeeForbidsAPlannedFailover() {
+    hideOrders();
+
+    assertThat(clusters.status())
+        .contains("ERROR topics that the mirror's user may no longer see in the source: orders");
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+    assertThat(output).contains("kafka-connect.mirrors.prod.exclude");
+  }
+
+  @Test
+  void aSourceTopicThatIsHiddenAfterTheQuestionLeavesTheMirrorRunning() {
+    UserConsent late =
+        text -> {
+          hideOrders();
+          return true;
+        };
+
+    assertThat(run(new FailoverOperation("prod", Kind.PLANNED, false, late))).isEqualTo(3);
+    assertThat(clusters.changes).isEmpty();
+    assertThat(output).contains("may no longer see orders", "add these to exclude");
+  }
+
   @Test
   void theQuestionSaysWhichWritesTheBlockDoesNotDeny() {
     clusters.encryptSource();

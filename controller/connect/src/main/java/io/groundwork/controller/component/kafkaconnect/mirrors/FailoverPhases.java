@@ -129,6 +129,12 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
           Mirror.messages(backlog.messages()) + " left in " + backlog.topics());
     }
     var flaws = mirror.compare(stored, nodeQueries).orThrow().flaws();
+    if (flaws.containsKey(MirrorAnswer.Flaw.TOPIC_HIDDEN)) {
+      return new Verdict.Never(
+          "the mirror's user may no longer see "
+              + flaws.get(MirrorAnswer.Flaw.TOPIC_HIDDEN)
+              + " in the source; restore its ACLs, or add these to exclude, and run install");
+    }
     for (MirrorAnswer.Flaw flaw :
         List.of(MirrorAnswer.Flaw.TOPIC_RECREATED, MirrorAnswer.Flaw.COPY_DELETED)) {
       if (flaws.containsKey(flaw)) {

@@ -5,7 +5,6 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
-import io.groundwork.agent.query.MirrorAnswer.Flaw;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
@@ -128,6 +127,7 @@ public final class MirrorReadiness {
   }
 
   private void compare(MirrorRecord stored, Level ofLag) throws IOException {
+    FlawFindings flaws = new FlawFindings(mirror);
     QueryResult<MirrorAnswer.Source> source = mirror.readSource(nodeQueries);
     if (!source.isAnswered()) {
       add(
@@ -147,7 +147,7 @@ public final class MirrorReadiness {
               + ", and was "
               + stored.origin().clusterId(),
           "the messages of both mix",
-          startAgain());
+          flaws.startAgain());
       return;
     }
     MirrorAnswer.Readiness readiness = mirror.compare(stored, nodeQueries).orThrow();
@@ -167,7 +167,8 @@ public final class MirrorReadiness {
     } else {
       add(Level.PASS, describe(readiness), "", "");
     }
-    new TreeMap<>(readiness.flaws()).forEach(this::describe);
+    new TreeMap<>(readiness.flaws())
+        .forEach((flaw, names) -> found.add(flaws.describe(flaw, names)));
     CopyPlan copies = new CopyPlan(mirror, nodeQueries);
     copies.compare(stored.topics()::matches, CopyPlan.Headroom.CHANGED);
     found.addAll(copies.findings(stored.failover() == null ? copies.severity(ofLag) : ofLag));
@@ -181,77 +182,6 @@ public final class MirrorReadiness {
             readiness.backlog().millis() / 1000,
             Format.count(readiness.topics(), "topic"),
             Format.count(readiness.groups(), "group"));
-  }
-
-  private void describe(Flaw flaw, NameSample names) {
-    switch (flaw) {
-      case TOPIC_UNKNOWN ->
-          warn(
-              "topics that the source does not have: " + names,
-              "nothing is copied under these names",
-              "Check the names, and the ACLs of the mirror's user.");
-      case TOPIC_MISSING ->
-          warn(
-              "topics that have not arrived: " + names,
-              "the mirror looks for new ones every 10 s",
-              "If they stay missing, run 'groundwork install'.");
-      case TOPIC_RECREATED ->
-          add(
-              Level.ERROR,
-              "topics that were created again in the source: " + names,
-              "the copy mixes old and new messages, and may lack some",
-              excludeOrStartAgain());
-      case TOPIC_FOREIGN ->
-          warn(
-              "selected topics with messages of their own here: " + names,
-              "the mirror mixes the messages of such a topic in the source with them",
-              "If the source has no such topic yet, delete them here, or exclude them. Otherwise: "
-                  + startAgain());
-      case COPY_DELETED ->
-          add(
-              Level.ERROR,
-              "topics that were deleted or cut short here: " + names,
-              "the mirror does not copy their messages again",
-              excludeOrStartAgain());
-      case MORE_PARTITIONS ->
-          warn(
-              "topics with more partitions than in the source: " + names,
-              "after a fail-over, keys would go to other partitions",
-              "Give the topic as many partitions in the source.");
-      case SHORTER_RETENTION ->
-          warn(
-              "topics with a shorter retention than in the source: " + names,
-              "messages go here while the source still has them",
-              "Set their retention and cleanup in kafka.topics.");
-      case MESSAGES_LOST ->
-          warn(
-              "messages that retention deleted in the source before they were copied: " + names,
-              "this cluster lacks them",
-              "Keep them there for longer than the mirror can be down.");
-      case GROUP_UNKNOWN ->
-          warn(
-              "groups without a consumer offset in the source's selected topics: " + names,
-              "nothing is copied under these names",
-              "Check the names, and the ACLs of the mirror's user.");
-      case GROUP_MISSING ->
-          warn(
-              "groups that have not arrived: " + names,
-              "if the source is lost now, they read everything again, or skip messages if they were just created or rewound",
-              "Wait 20 s. A group that is far behind, or was rewound, arrives when it has read on; a planned fail-over does not need that.");
-    }
-  }
-
-  private String excludeOrStartAgain() {
-    return "To go on without them, add their names in the source to "
-        + mirror.listed().place()
-        + ".exclude, and run 'groundwork install'. To copy everything again: "
-        + startAgain();
-  }
-
-  private String startAgain() {
-    return "Run 'groundwork remove --mirror "
-        + mirror.name()
-        + "', delete the copied topics here, and run install.";
   }
 
   private void compareRights() {
