@@ -182,6 +182,10 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
   private List<Finding> readiness(MirrorRun run, Mirror mirror, MirrorRecord stored, Kind effective)
       throws IOException {
     MirrorReadiness readiness = new MirrorReadiness(mirror, run.context().sessionPool());
+    List<Finding> hidden = readiness.hiddenCopies();
+    if (!hidden.isEmpty()) {
+      return hidden;
+    }
     Failover earlier = stored.failover();
     if (effective == Kind.PLANNED) {
       return readiness.beforeFailover(stored);

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover;
+import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.KafkaRight;
 import io.groundwork.agent.query.MirrorAnswer;
@@ -9,6 +10,7 @@ import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafkaconnect.cluster.MirrorSettings;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
@@ -16,6 +18,7 @@ import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Says whether the receiving cluster could take the place of a mirror's source. */
@@ -83,6 +86,37 @@ public final class MirrorReadiness {
               + "' without --gone, or stop the brokers of the source first.");
     }
     return found;
+  }
+
+  /**
+   * Returns an error if the mirror's account may not see all copies. A fail-over finds them with
+   * that account, and an install of an older inventory may have narrowed its ACLs.
+   */
+  public List<Finding> hiddenCopies() throws IOException {
+    if (mirror.workers().login() == Worker.Login.PLAIN) {
+      return List.of();
+    }
+    MirrorSelection selection = mirror.selection();
+    // Read first, so that a copy which is created meanwhile does not count.
+    Set<String> all = mirror.standby(nodeQueries).configs(selection).keySet();
+    Set<String> seen =
+        nodeQueries
+            .ask(mirror.host(), StandbyQueries.readCopies(mirror.route().target(), selection))
+            .orThrow()
+            .byTopic()
+            .keySet();
+    List<String> hidden =
+        all.stream().filter(copy -> selection.writes(copy) && !seen.contains(copy)).toList();
+    return hidden.isEmpty()
+        ? List.of()
+        : List.of(
+            Finding.error(
+                null,
+                "mirror " + mirror.name(),
+                "copies on which the mirror's account has no ACLs in this cluster: "
+                    + NameSample.of(hidden),
+                "the groups would get no offsets in them",
+                "Run 'groundwork install' with this inventory, which restores the ACLs. Then run the command again."));
   }
 
   private void withoutRecord() throws IOException {

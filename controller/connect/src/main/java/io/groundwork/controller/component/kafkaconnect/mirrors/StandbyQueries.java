@@ -41,10 +41,13 @@ record StandbyQueries(Workers workers, NodeQueries nodeQueries) {
 
   /** Returns the settings of the copies, by their names here. */
   Map<String, TopicConfigs> configs(MirrorSelection selection) throws IOException {
+    return ask(readCopies(member(), selection)).orThrow().byTopic();
+  }
+
+  /** Returns the query for the settings of the copies that a login may see. */
+  static MirrorQuery.ReadConfigs readCopies(ClusterLogin login, MirrorSelection selection) {
     MirrorSelection copies = selection.withTopics(selection.copies(), NamePatterns.NONE);
-    return ask(new MirrorQuery.ReadConfigs(member(), copies, Mirror.QUERY_MILLIS))
-        .orThrow()
-        .byTopic();
+    return new MirrorQuery.ReadConfigs(login, copies, Mirror.QUERY_MILLIS);
   }
 
   MirrorAnswer.Connectors connectors(String name) throws IOException {

@@ -8,6 +8,7 @@ import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NamePatterns;
 import io.groundwork.agent.mirror.NameSample;
+import io.groundwork.agent.mirror.TopicConfigs;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
@@ -68,6 +69,13 @@ public final class MirrorClusters implements NodeQueries {
 
   /** With which the standby was asked for checkpoints. */
   public final Set<ClusterLogin> logins = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The topics of both clusters, and those that the mirror's account may not see in the standby.
+   */
+  public final Set<String> topics = ConcurrentHashMap.newKeySet();
+
+  public final Set<String> hiddenCopies = ConcurrentHashMap.newKeySet();
 
   public volatile @Nullable MirrorRecord stored;
 
@@ -205,8 +213,16 @@ public final class MirrorClusters implements NodeQueries {
           read.source().servers(), new MirrorAnswer.Source("source-id", Map.of(), List.of()));
     } else if (query instanceof MirrorQuery.Compare) {
       return new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
-    } else if (query instanceof MirrorQuery.ReadConfigs) {
-      return new MirrorAnswer.Configs(List.of());
+    } else if (query instanceof MirrorQuery.ReadConfigs read) {
+      boolean isAccount = read.cluster().properties().toString().contains(MESSAGES);
+      List<String> seen =
+          topics.stream()
+              .filter(read.selection()::hasTopic)
+              .filter(topic -> !isAccount || !hiddenCopies.contains(topic))
+              .toList();
+      return new MirrorAnswer.Configs(
+          List.of(
+              new MirrorAnswer.Configs.TopicGroup(new TopicConfigs(1, Map.of(), List.of()), seen)));
     } else if (query instanceof MirrorQuery.ReadBacklog) {
       return NOTHING;
     } else if (query instanceof MirrorQuery.WatchClients) {
