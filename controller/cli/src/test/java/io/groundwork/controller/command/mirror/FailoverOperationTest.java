@@ -8,16 +8,19 @@ import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.report.InvalidInputException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -236,6 +239,35 @@ class FailoverOperationTest extends MirrorCommands {
     assertThat(clusters.changes)
         .endsWith("SetState", "StoreRecord", "DeleteOffsets", "Delete", "DeleteOffsets", "Delete");
     assertThat(output).contains("the inventory lists the mirror prod");
+  }
+
+  @Test
+  void aRemovalDeletesThePositionsOfAMissingConnector() {
+    clusters.workers.present.clear();
+
+    assertThat(run(new RemoveMirrorOperation("prod", false, consent))).as(output).isZero();
+
+    assertThat(clusters.changes).containsExactly("Put", "StoreRecord", "DeleteOffsets", "Delete");
+    assertThat(clusters.workers.present).isEmpty();
+  }
+
+  @Test
+  void theConnectorThatARemovalCreatesNeverRunsAndGoesWithTheNextRun(@TempDir Path folder) {
+    clusters.workers.encrypt(folder);
+    clusters.workers.present.clear();
+    clusters.answers.put(ConnectQuery.DeleteOffsets.class, DOWN);
+    assertThat(run(new RemoveMirrorOperation("prod", false, consent))).isEqualTo(3);
+    ConnectorState created =
+        Objects.requireNonNull(clusters.workers.present.get(MirrorClusters.MESSAGES));
+    assertThat(created.isRetired()).isTrue();
+    assertThat(created.connector().state()).isEqualTo(ConnectorState.State.STOPPED);
+    assertThat(created.settings())
+        .containsKeys("source.cluster.alias", "producer.override.sasl.jaas.config");
+    clusters.answers.clear();
+
+    assertThat(run(new RemoveMirrorOperation("prod", false, consent))).as(output).isZero();
+
+    assertThat(clusters.changes).containsExactly("Put", "StoreRecord", "DeleteOffsets", "Delete");
   }
 
   @Test

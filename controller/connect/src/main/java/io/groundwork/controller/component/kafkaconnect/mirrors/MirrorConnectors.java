@@ -137,6 +137,23 @@ public final class MirrorConnectors {
     return settings;
   }
 
+  /** Returns the least settings with which Connect deletes the positions of a missing connector. */
+  static Map<String, String> placeholder(MirrorSelection selection, Workers workers) {
+    Map<String, String> settings = new TreeMap<>();
+    settings.put(ConnectorState.CLASS, PACKAGE + "MirrorSourceConnector");
+    settings.put("source.cluster.alias", selection.name());
+    settings.put(ConnectorState.RETIRED, "true");
+    settings.put("enabled", "false");
+    if (workers.login() == Worker.Login.SCRAM) {
+      // Connect cannot create the connector's producer without a login. It sends nothing with it,
+      // because the worker's own account writes the positions.
+      settings.put(
+          "producer.override.sasl.jaas.config",
+          scramLogin(WantedConnector.account(selection.messagesConnector()), "unused"));
+    }
+    return settings;
+  }
+
   /** Returns the settings that keep from the standby what it would refuse. */
   static Map<String, String> filters(Inventory inventory, Workers workers) {
     Map<String, String> settings = new TreeMap<>(CopyRules.of(inventory).forMirrorMaker());
@@ -196,12 +213,14 @@ public final class MirrorConnectors {
     Map<String, String> properties = new TreeMap<>(encryption(workers));
     if (!properties.isEmpty()) {
       String account = WantedConnector.account(mirror.selection().messagesConnector());
-      properties.put(
-          "sasl.jaas.config",
-          "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-              .formatted(account, password.apply(account)));
+      properties.put("sasl.jaas.config", scramLogin(account, password.apply(account)));
     }
     return new ClusterLogin(workers.bootstrapServers(), properties);
+  }
+
+  private static String scramLogin(String account, String password) {
+    return "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
+        .formatted(account, password);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafkaconnect.mirrors;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -65,11 +66,29 @@ public record MirrorRemoval(
   public List<Phase> phases(NodeQueries nodeQueries) throws IOException {
     Brokers brokers = workers.brokers();
     ClusterConnectors cluster = ClusterConnectors.read(workers, nodeQueries);
-    List<Step> steps = new ArrayList<>(ConnectorRetirement.of(workers, selection));
+    List<Step> steps = new ArrayList<>();
+    List<String> deleted = new ArrayList<>(connectors);
+    String messages = selection.messagesConnector();
+    if (!connectors.contains(messages)) {
+      // Connect keeps the positions of a deleted connector, and deletes only those of a present
+      // one.
+      steps.add(
+          new MirrorStep(
+              messages + " created, to delete its positions",
+              cluster.host(),
+              new ConnectQuery.Put(
+                  cluster.port(),
+                  messages,
+                  MirrorConnectors.placeholder(selection, workers),
+                  ConnectorState.Target.STOPPED,
+                  Mirror.QUERY_MILLIS)));
+      deleted.add(0, messages);
+    }
+    steps.addAll(ConnectorRetirement.of(workers, selection));
     if (stored != null) {
       steps.add(MirrorStep.store("record deleted", brokers, selection.name(), null));
     }
-    for (String connector : connectors) {
+    for (String connector : deleted) {
       // A new mirror of this name would continue at these positions.
       steps.add(
           new MirrorStep(

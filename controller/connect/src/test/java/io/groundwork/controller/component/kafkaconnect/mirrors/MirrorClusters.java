@@ -190,7 +190,12 @@ public final class MirrorClusters implements NodeQueries {
     } else if (query instanceof MirrorQuery.SetPositions set) {
       committed.addAll(set.positions());
     } else if (query instanceof ConnectQuery.Put put) {
-      workers.runs(put.name(), put.settings());
+      var state = new ConnectorState.Instance(put.initial().state(), null, null);
+      if (workers.present.putIfAbsent(
+              put.name(), new ConnectorState("source", put.settings(), state, List.of()))
+          != null) {
+        workers.runs(put.name(), put.settings());
+      }
     } else if (query instanceof ConnectQuery.SetState set) {
       answers.putAll(answersAfterStop);
       var state = new ConnectorState.Instance(set.state().state(), null, null);
