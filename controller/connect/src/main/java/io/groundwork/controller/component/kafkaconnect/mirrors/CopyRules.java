@@ -9,9 +9,11 @@ import static io.groundwork.agent.mirror.TopicConfigs.SEGMENT_BYTES;
 import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.TopicConfigs;
 import io.groundwork.agent.query.TopicState;
+import io.groundwork.agent.topics.RetentionPolicy;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
+import io.groundwork.controller.component.kafka.topics.RetentionLines;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,14 +140,34 @@ record CopyRules(KafkaSettings standby) {
   /** Returns the values that a topic lacks to keep the same messages as another. */
   private Map<String, String> missingRetention(TopicConfigs source, TopicConfigs copy) {
     Map<String, String> settings = new TreeMap<>();
-    copy(
-        source,
-        retention(source).stream().filter(each -> copy.limit(each) < source.limit(each)),
-        settings);
+    TopicConfigs least = withStandbyDefaults(source);
+    Stream<String> names =
+        Stream.concat(
+            retention(source).stream(),
+            source.policy().deletes() ? TopicConfigs.RETENTION.stream() : Stream.of());
+    copy(least, names.filter(each -> copy.limit(each) < least.limit(each)), settings);
     if (hasOtherCleanup(source, copy)) {
       settings.put(TopicState.CLEANUP, source.policy().cleanup());
     }
     return settings;
+  }
+
+  /**
+   * Returns the settings of a source, lowered to the defaults that replace its own. An existing
+   * copy may not follow these defaults, because it can have a retention from before they were set.
+   */
+  private TopicConfigs withStandbyDefaults(TopicConfigs source) {
+    RetentionPolicy defaults = RetentionLines.of(standby.properties()).policy();
+    Map<String, String> lowered = new TreeMap<>();
+    for (String name : TopicConfigs.RETENTION) {
+      long limit = name.equals(TopicState.RETENTION) ? defaults.millis() : defaults.bytes();
+      if (!retention(source).contains(name)
+          && source.values().containsKey(name)
+          && limit < source.limit(name)) {
+        lowered.put(name, Long.toString(limit));
+      }
+    }
+    return source.with(lowered);
   }
 
   private static boolean hasOtherCleanup(TopicConfigs one, TopicConfigs other) {

@@ -103,6 +103,15 @@ class CopiesBeforeFailoverTest implements NodeQueries {
   }
 
   @Test
+  void aDefaultOfTheInventoryExcusesOnlyACopyThatKeepsAsMuch() throws IOException {
+    clusters.standby.set("/components/kafka/properties/log.retention.hours", "1");
+    assertThat(objections()).isEmpty();
+
+    clusters.standby.set("/components/kafka/properties/log.retention.hours", "720");
+    assertThat(objections()).containsExactly(Level.ERROR);
+  }
+
+  @Test
   void aCopyMayKeepMoreThanTheInventoryStates() throws IOException {
     clusters.standby.set("/components/kafka/topics/orders", "{retention: 30min}");
     assertThat(objections()).isEmpty();

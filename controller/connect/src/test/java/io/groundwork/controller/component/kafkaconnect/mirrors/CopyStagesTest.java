@@ -137,15 +137,22 @@ class CopyStagesTest implements NodeChanges {
 
   @ParameterizedTest
   @CsvSource({
-    "retention.ms, -1, 5, -1",
-    "retention.bytes, 9, 5, 9",
-    "max.message.bytes, 9, 5, 33554432",
-    "message.timestamp.after.max.ms, 9, 5, 9223372036854775807",
-    "message.timestamp.before.max.ms, 5, 5, 9223372036854775807",
-    "cleanup.policy, compact, 'compact,delete', compact"
+    "retention.ms, -1, 5, -1,",
+    "retention.bytes, 9, 5, 9,",
+    "max.message.bytes, 9, 5, 33554432,",
+    "message.timestamp.after.max.ms, 9, 5, 9223372036854775807,",
+    "message.timestamp.before.max.ms, 5, 5, 9223372036854775807,",
+    "cleanup.policy, compact, 'compact,delete', compact,",
+    "retention.ms, -1, 5, 7200000, {log.retention.hours: 2}",
+    "retention.ms, 9, 5, 9, {log.retention.hours: 2}",
+    "retention.ms, -1, 5, -1, {log.retention.ms: -1}",
+    "retention.bytes, -1, 5, 999999999, {log.retention.bytes: 999999999}"
   })
   void aStricterCopyIsAnErrorUntilInstallRepairsItOnce(
-      String name, String there, String here, String repaired) {
+      String name, String there, String here, String repaired, @Nullable String defaults) {
+    if (defaults != null) {
+      clusters.standby.set("/components/kafka/properties", defaults);
+    }
     source = source.with(Map.of(name, there));
     copy = copy.with(Map.of(name, here));
     assertThat(statusErrors())
