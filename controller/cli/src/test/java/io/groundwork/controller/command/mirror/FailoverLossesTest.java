@@ -8,7 +8,10 @@ import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
+import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -155,5 +158,49 @@ class FailoverLossesTest extends MirrorCommands {
         0,
         "WARNING",
         "the former source has 10 messages in orders that were never copied");
+  }
+
+  /** Returns what status and verify say of all mirrors, each with its level. */
+  private List<String> readiness() {
+    Findings findings = new Findings();
+    PlanContextBuilder.component(Worker.NAME)
+        .liveChecks(clusters.standby.planContext())
+        .checkReadiness(clusters, findings);
+    return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
+  }
+
+  @Test
+  void aFileWithoutTheMirrorNamesItsLossesUntilItIsRemoved() {
+    loseTheSource();
+    clusters.answers.put(
+        MirrorQuery.ReadCheckpoints.class, MirrorClusters.positions(9, 1200, Basis.INCOMPLETE));
+    assertThat(failOver(Kind.GONE)).isEqualTo(3);
+    assertThat(readiness()).containsOnlyOnce("ERROR " + SKIPPED);
+
+    clusters.standby.remove(MirrorClusters.PROD);
+
+    assertThat(readiness()).containsOnlyOnce("ERROR " + SKIPPED);
+    assertThat(run(new RemoveMirrorOperation("prod", false, consent))).as(output).isZero();
+    assertThat(readiness()).isEmpty();
+  }
+
+  @Test
+  void aFileWithoutTheMirrorNamesItsUnfinishedFailover() {
+    clusters.answers.put(MirrorQuery.SetPositions.class, DOWN);
+    assertThat(failOver(Kind.PLANNED)).isEqualTo(3);
+
+    clusters.standby.remove(MirrorClusters.PROD);
+
+    assertThat(readiness()).singleElement().asString().matches("ERROR .* is not complete");
+  }
+
+  @Test
+  void recordsThatCannotBeReadDoNotCountAsNoLoss() {
+    clusters.standby.remove(MirrorClusters.PROD);
+    assertThat(readiness()).isEmpty();
+
+    clusters.answers.put(MirrorQuery.ReadTarget.class, DOWN);
+
+    assertThat(readiness()).singleElement().asString().startsWith("ERROR it is unknown");
   }
 }

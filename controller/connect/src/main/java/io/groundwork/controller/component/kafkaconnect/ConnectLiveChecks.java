@@ -16,6 +16,7 @@ import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnecto
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorEdits;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorReadiness;
+import io.groundwork.controller.component.kafkaconnect.mirrors.UnlistedMirrors;
 import io.groundwork.controller.component.kafkaconnect.plugins.LoadedPlugins;
 import io.groundwork.controller.component.kafkaconnect.plugins.PluginChecks;
 import io.groundwork.controller.component.kafkaconnect.worker.OmittedBrokers;
@@ -47,6 +48,9 @@ record ConnectLiveChecks(
       new MirrorReadiness(mirror, nodeQueries).findings().forEach(findings::add);
       new MirrorEdits(mirror, nodeQueries, findings).checkUnfinishedRemoval();
     }
+    new UnlistedMirrors(planContext.inventory(), workers)
+        .findings(nodeQueries)
+        .forEach(findings::add);
   }
 
   @Override

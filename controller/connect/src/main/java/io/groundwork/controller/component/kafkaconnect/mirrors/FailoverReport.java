@@ -35,6 +35,16 @@ public record FailoverReport(String name, Failover failover) {
         name, failover.completed(failover.outcome().withLate(mirror.late(nodeQueries))));
   }
 
+  /** Returns the error for a fail-over that has begun and is not complete. */
+  Finding unfinished(String next) {
+    return Finding.error(
+        null,
+        "mirror " + name,
+        "the fail-over of " + Mirror.time(failover.millis()) + " is not complete",
+        "the groups may lack their consumer offsets",
+        next);
+  }
+
   /** Says when it was, and what it has left out. */
   public String summary() {
     FailoverOutcome outcome = failover.outcome();

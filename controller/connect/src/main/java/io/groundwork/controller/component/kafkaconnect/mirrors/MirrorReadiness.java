@@ -44,11 +44,9 @@ public final class MirrorReadiness {
       } else if (failover.isComplete()) {
         afterFailover(stored, failover);
       } else {
-        add(
-            Level.ERROR,
-            "the fail-over of " + Mirror.time(failover.millis()) + " is not complete",
-            "the groups may lack their consumer offsets",
-            "Run 'groundwork failover " + mirror.name() + "' again.");
+        found.add(
+            new FailoverReport(mirror.name(), failover)
+                .unfinished("Run 'groundwork failover " + mirror.name() + "' again."));
       }
     } catch (IOException e) {
       add(
