@@ -3,18 +3,14 @@ package io.groundwork.controller.lab;
 import static io.groundwork.controller.lab.ConnectWorkers.SETTINGS;
 import static io.groundwork.controller.lab.ConnectWorkers.UNIT;
 import static io.groundwork.controller.lab.ConnectWorkers.run;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.resource.files.PemText;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.fixture.HostsYaml;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -22,9 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -227,25 +220,8 @@ class ConnectIT {
 
   /** Reads a connector from node2's REST port, as a client with this key. */
   private String getEncrypted(String key) throws Exception {
-    String authority = lab.asRoot("node2", "cat /etc/kafka-connect/rest-authority.pem");
-    char[] none = {};
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setKeyEntry("key", PemText.privateKey(key), none, PemText.certificates(key));
-    store.setCertificateEntry("authority", PemText.certificates(authority)[0]);
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-    keys.init(store, none);
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-    try (Socket socket =
-        tls.getSocketFactory().createSocket(inventory.get("/hosts/node2/address"), 8083)) {
-      socket.setSoTimeout(30_000);
-      String request = "GET /connectors/shop HTTP/1.0\r\nHost: node2\r\n\r\n";
-      socket.getOutputStream().write(request.getBytes(UTF_8));
-      return new String(socket.getInputStream().readAllBytes(), UTF_8);
-    }
+    return EncryptedRest.ask(
+        lab, inventory.get("/hosts/node2/address"), key, "GET /connectors/shop");
   }
 
   private static Path fileConnector() {

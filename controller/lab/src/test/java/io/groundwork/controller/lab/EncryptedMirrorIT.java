@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.fixture.HostsYaml;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,9 @@ class EncryptedMirrorIT {
   private static final String READER =
       "topics: {orders: [read, describe_configs]}, groups: [orders-*]";
 
+  private static final String MESSAGES = "mirror-prod-messages";
+  private static final String POSITIONS = "groundwork-connect-offsets";
+
   private final Lab lab;
   private final MirrorSites sites;
 
@@ -37,8 +44,7 @@ class EncryptedMirrorIT {
   }
 
   @Test
-  void theSourceIsBlockedUntilItsInventorySaysOtherwise()
-      throws ExecutionException, IOException, InterruptedException {
+  void theSourceIsBlockedUntilItsInventorySaysOtherwise() throws Exception {
     lab.markDirty();
     for (HostsYaml site : List.of(sites.prod, sites.standby)) {
       site.set(
@@ -56,10 +62,12 @@ class EncryptedMirrorIT {
     MirrorOrders.write(source);
 
     installMirror();
+    hideTheTopic(source);
     giveUp(source);
     CommandOutput failover = sites.run(sites.standby, "failover", "prod", "--yes").expectExit(0);
     MirrorOrders.assertReadOnce(source, target, failover);
     String block = keepTheBlock(source);
+    removeWithoutItsConnector(new SiteContents(target));
     goBack(source, block);
   }
 
@@ -76,6 +84,25 @@ class EncryptedMirrorIT {
             "0 messages and 0 s behind", "missing here: user shop", "orders (1d instead of 7d)");
     assertThat(sites.run(sites.standby, "failover", "prod", "--dry-run").expectExit(2).out())
         .contains("if the source were lost, it continues at its last checkpoint");
+  }
+
+  /** Kafka lists a topic without ACLs as little as a deleted one. */
+  private void hideTheTopic(NumberedTopics source) throws ExecutionException, InterruptedException {
+    try (Admin admin = Admin.create(source.with(Map.of()))) {
+      List<AclBinding> own =
+          admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
+              .filter(each -> each.pattern().name().equals(MirrorOrders.TOPIC))
+              .filter(each -> each.entry().principal().matches("User:.*mirror.*"))
+              .filter(each -> each.entry().permissionType() == AclPermissionType.ALLOW)
+              .toList();
+      assertThat(admin.deleteAcls(own.stream().map(AclBinding::toFilter).toList()).all().get())
+          .isNotEmpty();
+    }
+    assertThat(sites.inStandby(3, "verify")).contains("may no longer see");
+    assertThat(sites.inStandby(3, "failover", "prod", "--yes")).contains("may no longer see");
+
+    sites.run(sites.prod, "install").expectExit(0);
+    sites.run(sites.standby, "restart", "--connector", MESSAGES).expectExit(0);
   }
 
   /** A consumer keeps the fail-over waiting, and Ctrl-C ends it before the mirror stops. */
@@ -106,9 +133,21 @@ class EncryptedMirrorIT {
     return block.group(1);
   }
 
-  private void goBack(NumberedTopics source, String block) {
+  /** Connect keeps the positions of a deleted connector, at which a later mirror would go on. */
+  private void removeWithoutItsConnector(SiteContents target) throws Exception {
+    String key = lab.asRoot("node2", "cat /etc/kafka-connect/rest.pem");
+    String address = MirrorSites.address(sites.standby);
+    assertThat(EncryptedRest.ask(lab, address, key, "DELETE /connectors/" + MESSAGES))
+        .contains(" 204 ");
+    assertThat(target.keys(POSITIONS)).anyMatch(each -> each.contains(MESSAGES));
+
     sites.standby.remove(MirrorSites.MIRRORS).set(USERS + "/mirror", "{" + READER + "}");
     sites.run(sites.standby, "remove", "--mirror", "prod", "--yes").expectExit(0);
+
+    assertThat(target.keys(POSITIONS)).noneMatch(each -> each.contains(MESSAGES));
+  }
+
+  private void goBack(NumberedTopics source, String block) {
     sites.run(sites.standby, "install").expectExit(0);
     MirrorSites.addWorker(sites.prod);
     sites.prod.set(

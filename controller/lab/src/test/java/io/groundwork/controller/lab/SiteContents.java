@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -68,6 +70,25 @@ record SiteContents(NumberedTopics cluster) {
       }
     }
     return all;
+  }
+
+  /** Returns the keys that a compacted topic keeps. */
+  Set<String> keys(String topic) throws Exception {
+    Set<String> keys = new TreeSet<>();
+    try (Admin admin = admin()) {
+      for (var partition :
+          admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions()) {
+        for (var each : messages(new TopicPartition(topic, partition.partition()), 0)) {
+          String key = new String(each.key(), StandardCharsets.UTF_8);
+          if (each.value() == null) {
+            keys.remove(key);
+          } else {
+            keys.add(key);
+          }
+        }
+      }
+    }
+    return keys;
   }
 
   /** Waits until the first partition of a topic has so many different values. */
