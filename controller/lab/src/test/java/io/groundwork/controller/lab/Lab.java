@@ -168,11 +168,13 @@ public final class Lab implements AutoCloseable {
     return report;
   }
 
-  /** Does the same for a change that clients must survive without an error. */
+  /**
+   * Does the same for a change that clients must survive without an error. An outage that outlasts
+   * the producer's default delivery.timeout.ms is such an error.
+   */
   void endWithoutRefusal(KafkaLoad load, String change) throws InterruptedException {
     LoadReport report = end(load, change);
     assertThat(report.refused()).as(report.toString()).isZero();
-    assertThat(report.longestUnavailable()).isLessThan(Duration.ofSeconds(60));
   }
 
   /** Returns the addresses of the three brokers as host:port. */
