@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connect keeps its port, accounts and groups with --only, after stop, and without its role. */
-@Tag(Suite.CONNECT)
+@Tag(Suite.TOPICS)
 @OnLab(own = true)
 class ConnectGuardsIT {
   private static final String CONNECTORS = SETTINGS + "/connectors";

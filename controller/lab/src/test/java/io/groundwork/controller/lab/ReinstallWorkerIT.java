@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reinstalls a host with a worker, a broker and a controller, which has no data disk. */
-@Tag(Suite.CONNECT)
+@Tag(Suite.REINSTALL)
 @OnLab(LabState.BARE)
 class ReinstallWorkerIT {
   private static final String FILE = "/var/lib/kafka-connect/rows";

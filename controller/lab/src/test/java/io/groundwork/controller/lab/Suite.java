@@ -32,7 +32,7 @@ public final class Suite {
   /** Members that join, leave or are rebuilt. */
   static final String SCALING = "scaling";
 
-  /** Topics and quotas. */
+  /** Topics, quotas, and what Connect owns in Kafka. */
   static final String TOPICS = "topics";
 
   /** Replicas that move: another number of them, dropped directories, dead and uneven disks. */
