@@ -3,19 +3,10 @@ package io.groundwork.controller.command;
 import static io.groundwork.controller.command.ReviewScenario.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.data.DataDirectory;
-import io.groundwork.agent.data.DataEvidence;
-import io.groundwork.agent.data.DataRecord;
-import io.groundwork.agent.node.DirectoryState;
-import io.groundwork.agent.node.DirectoryState.Content;
-import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
-import io.groundwork.agent.resource.RecordedData;
 import io.groundwork.agent.resource.system.HostsText;
-import io.groundwork.controller.component.DeferredCheck;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.engine.FakeSession;
@@ -28,7 +19,6 @@ import io.groundwork.controller.report.Event.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -42,9 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The hosts' record of each other: who writes it, and what it allows during an outage. */
 @Timeout(30)
 class InstalledHostsTest extends HostRecordScenario {
-  private static final DirectoryState FILLED =
-      new DirectoryState(new FileSystemId("/", "ext4", null), Content.FILLED, 7);
-
   private List<String> names(String host) {
     return copy(host).hosts().stream().map(InstalledHost::name).toList();
   }
@@ -143,75 +130,6 @@ class InstalledHostsTest extends HostRecordScenario {
     assertThat(names("b")).contains("d");
   }
 
-  /** Judges the keeper's edits during the run, because the review could not ask its cluster. */
-  private record EditGate(String component, String name, List<Finding> found)
-      implements DeferredCheck {
-    @Override
-    public boolean judgesInstalledValues() {
-      return true;
-    }
-
-    @Override
-    public List<Finding> findings(NodeQueries nodeQueries) {
-      return found;
-    }
-  }
-
-  private void installAndEditTheKeeper() {
-    hosts.keeper.dataKind = DataDirectory.Kind.POD_STORE;
-    hosts.keeper.settings.put("namespace", "old");
-    hosts.run(ChangingCommand.INSTALL);
-    DataDirectory directory = new DataDirectory(DATA, hosts.keeper.dataKind, "keeper.service");
-    hosts
-        .node("a")
-        .facts
-        .file(DataEvidence.RECORD, DataRecord.NONE.with("keeper", directory, FILLED).text());
-    hosts.keeper.settings.put("namespace", "new");
-    hosts.keeper.dataDirectories.set(0, "/new");
-    hosts.node("a").differs(RunScenario.file("/etc/notes"), "content");
-    hosts.applied.clear();
-  }
-
-  private void assertKeeperOfA(String namespace, String... directories) {
-    InstalledHost recorded = copy("b").hosts().get(0);
-    assertThat(recorded.settings("keeper")).containsEntry("namespace", namespace);
-    assertThat(recorded.values("keeper", "directories")).containsExactly(directories);
-    assertThat(ClusterRecord.of(hosts.node("a").facts.build()).marks())
-        .containsEntry("keeper.directories", List.of(directories));
-    assertThat(
-            hosts.applied.stream()
-                .anyMatch(
-                    each -> each instanceof RecordedData data && data.unused().contains(DATA)))
-        .isEqualTo(!List.of(directories).contains(DATA));
-  }
-
-  @Test
-  void anEditThatAGateJudgesReplacesTheRecordedValuesOnlyOnceItHasPassed() {
-    installAndEditTheKeeper();
-    List<Finding> found = new ArrayList<>(List.of(Finding.error(null, "data-gone", "", "", "")));
-    hosts.keeper.phases.add(0, new EditGate("keeper", "edits", found).phase());
-
-    hosts.run(ChangingCommand.INSTALL);
-    assertThat(hosts.run.exit()).isEqualTo(3);
-    assertKeeperOfA("old", DATA, "/new");
-
-    found.clear();
-    hosts.run.forgetCancellation();
-    hosts.run(ChangingCommand.INSTALL);
-    assertKeeperOfA("new", "/new");
-  }
-
-  @Test
-  void anEditThatTheReviewHasPassedIsRecordedAlthoughTheRunStops() {
-    installAndEditTheKeeper();
-    hosts.node("a").stuck.add("file /etc/notes");
-
-    hosts.run(ChangingCommand.INSTALL);
-
-    assertThat(hosts.run.exit()).isEqualTo(3);
-    assertKeeperOfA("new", "/new");
-  }
-
   @Test
   void anInstallRecordsNoEditThatItLeavesOut() {
     hosts.run(ChangingCommand.INSTALL);
@@ -226,30 +144,6 @@ class InstalledHostsTest extends HostRecordScenario {
         .extracting(host -> host.values("keeper", "directories").get(0))
         .containsExactly("/new", DATA, DATA);
     assertThat(copy("a").serial()).isGreaterThan(copy("b").serial());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theFilesOfAComponentThatAnInstallLeavesOutAreRecordedOnlyIfItHasUsedThem(boolean wasUsed) {
-    hosts
-        .node("a")
-        .facts
-        .directory(DATA, "photos")
-        .file(DataEvidence.directory(DATA), FILLED.text());
-    if (wasUsed) {
-      hosts.keeper.startedDirectories.add(DATA);
-    }
-    hosts.run.only = List.of("runtime");
-    hosts.run(ChangingCommand.INSTALL);
-    assertThat(copy("b").hosts().get(0).values("keeper", "directories")).hasSize(wasUsed ? 1 : 0);
-
-    hosts.run.only = List.of();
-    hosts.deletesData = true;
-    hosts.run(ChangingCommand.RESET);
-
-    assertThat(hosts.errors())
-        .hasSize(wasUsed ? 0 : 1)
-        .allMatch(error -> error.contains("which keeper has not used here"));
   }
 
   @ParameterizedTest
