@@ -36,7 +36,8 @@ class ReleaseUpgradeIT {
   void aClusterNeedsNoChangeAndItsSavedPlanIsApplied() throws InterruptedException {
     HostsYaml inventory = lab.kafka4Inventory();
     ReleasedVersion.V1_0_0.run("install", "-i", inventory.write().toString()).expectExit(0);
-    assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
+    // No install yet: 1.0.0 would take the drop-in that it writes for a reason to restart.
+    Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(0);
 
     String file = inventory.set("/components/kafka/properties/num.io.threads", "6").write() + "";
     String plan = folder.resolve("threads.plan").toString();
@@ -47,6 +48,7 @@ class ReleaseUpgradeIT {
     }
     assertThat(lab.asRoot("node3", "cat /etc/kafka/server.properties"))
         .contains("num.io.threads=6");
+    assertThat(Groundwork.install(inventory).expectExit(0).count("changed")).isZero();
     assertThat(
             Groundwork.run("history", "--nodes", "-i", file, "--output", "json")
                 .expectExit(0)
