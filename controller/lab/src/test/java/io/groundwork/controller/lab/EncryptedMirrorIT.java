@@ -86,7 +86,7 @@ class EncryptedMirrorIT {
         .contains("if the source were lost, it continues at its last checkpoint");
   }
 
-  /** Kafka lists a topic without ACLs as little as a deleted one. */
+  /** Kafka omits a topic without ACLs from its list, just as it omits a deleted one. */
   private void hideTheTopic(NumberedTopics source) throws ExecutionException, InterruptedException {
     try (Admin admin = Admin.create(source.with(Map.of()))) {
       List<AclBinding> own =

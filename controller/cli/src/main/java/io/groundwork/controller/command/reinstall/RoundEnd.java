@@ -48,7 +48,10 @@ record RoundEnd(
     }
   }
 
-  /** Otherwise the drift of the members is not only what the interrupted restarts have left. */
+  /**
+   * Checks whether the round ran with this inventory, and no other was installed since. Only then
+   * is all drift of the members left by the interrupted restarts.
+   */
   private boolean hasSameInventory() {
     String digest = InventoryHistory.digest(hosts.inventory());
     return digest.equals(copies.record().lockOut())

@@ -25,7 +25,7 @@ record PendingReinstalls(RunContext context, PlanContext hosts) {
     return hosts.inventory().hosts().values().stream()
         .filter(host -> hosts.facts().containsKey(host.name()))
         .filter(host -> record.of(host).mayBeReplaced(hosts.facts(host)))
-        // A rebuild brings a new system back, and the round may need that of another host.
+        // A rebuild repairs new systems and other hosts, so only its own old system is refused.
         .filter(
             host ->
                 command != ChangingCommand.REBUILD

@@ -70,8 +70,7 @@ public record MirrorRemoval(
     List<String> deleted = new ArrayList<>(connectors);
     String messages = selection.messagesConnector();
     if (!connectors.contains(messages)) {
-      // Connect keeps the positions of a deleted connector, and deletes only those of a present
-      // one.
+      // Connect keeps the offsets of a deleted connector, and can reset them only if it exists.
       steps.add(
           new MirrorStep(
               messages + " created, to delete its positions",
