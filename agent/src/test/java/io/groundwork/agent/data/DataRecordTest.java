@@ -33,6 +33,16 @@ class DataRecordTest {
   }
 
   @Test
+  void aDirectoryOfAFormerSystemOpensWithoutAFileSystem() throws IOException {
+    String text =
+        Files.readString(Path.of("src/test/resources/data-record-1/data-of-former-system"));
+    DataRecord record = DataRecord.parse(text);
+    assertThat(record.text()).isEqualTo(text);
+    assertThat(record.entry("/srv/former"))
+        .contains(RecordedDirectory.ofFormerSystem("nfs", "/srv/former"));
+  }
+
+  @Test
   void aNewerOrDamagedRecordIsNotReadAsAnEmptyOne() throws IOException {
     String text = sample();
 

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reinstall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.node.DirectoryState.Content;
 import io.groundwork.controller.command.InstallCommand;
 import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
@@ -76,6 +77,34 @@ class PendingReinstallTest extends ReinstallScenario {
     assertThat(reinstall()).isZero();
     assertThat(exitOf(new InstallCommand())).isZero();
     assertThat(output()).doesNotContain("reinstall-pending");
+  }
+
+  @Test
+  void dataOnAKeptDiskThatTheInventoryLacksKeepsTheNewSystemOutOfService() {
+    interruptProgram();
+    replaceSystem("a");
+    InstalledHost installed =
+        new InstalledHost(
+            "a",
+            "a.test",
+            List.of("broker"),
+            Map.of("broker.directories", List.of(DATA, "/data/newer")));
+    node("b")
+        .facts
+        .file(InstalledHosts.EVIDENCE, new InstalledHosts(2, List.of(installed)).file().content());
+    node("a")
+        .afterApplying
+        .put(
+            "disk /data",
+            mounted -> {
+              dataIs("a", "/data", Content.FILLED);
+              mounted.facts.directory("/data/newer", "segment");
+            });
+
+    assertThat(reinstall()).isEqualTo(3);
+
+    assertThat(output()).contains("broker has data in /data/newer");
+    assertThat(serves("a")).isFalse();
   }
 
   @Test
