@@ -12,7 +12,8 @@ import java.nio.file.Path;
 public final class HostLogs {
   private static final String READ =
       """
-      journalctl -q -o short-precise --no-pager -u zookeeper -u 'kafka*' -u containerd -u kubelet || true
+      journalctl -q -o short-precise --no-pager -u zookeeper -u 'kafka*' -u containerd -u kubelet \\
+        -u 'apache-*' -u 'confluent-*' -u supervisor -u runit || true
       for log in /var/log/kafka*/*.log* /var/log/zookeeper/*.log* /var/log/pods/*/*/*.log; do
         [ ! -f "$log" ] || { echo "=== $log"; cat "$log"; }
       done\
