@@ -58,7 +58,7 @@ class StartFailureIT {
     assertThat(filled.events("gate"))
         .filteredOn(gate -> gate.has("reason"))
         .isNotEmpty()
-        .allMatch(gate -> gate.path("millis").asLong() < 30_000)
+        .allMatch(gate -> gate.path("verdict").asText().equals("never"))
         .extracting(gate -> gate.path("reason").path("cause").asText())
         .contains("file-system-full");
     repair("node2", "umount /var/lib/kafka");
@@ -76,7 +76,7 @@ class StartFailureIT {
     assertThat(failed.events("gate"))
         .as("waiting does not help")
         .filteredOn(gate -> gate.path("host").asText().equals("node1") && gate.has("reason"))
-        .allMatch(gate -> gate.path("millis").asLong() < 60_000);
+        .allMatch(gate -> gate.path("verdict").asText().equals("never"));
     assertThat(failed.out()).doesNotContain(ENVIRONMENT_SECRET).doesNotContain(INVENTORY_SECRET);
     assertArchiveIsCompleteWithoutSecrets(
         Path.of(failed.events("archive").get(0).path("path").asText()));
@@ -136,10 +136,11 @@ class StartFailureIT {
         perl /root/hold.pl
       """;
 
+  /** Appends, because systemd repeats the start: truncating would free the disk for a moment. */
   private static final String FILL_DISK =
       """
       #!/bin/sh
-      cat /dev/zero >/var/lib/kafka/filler 2>/dev/null
+      cat /dev/zero >>/var/lib/kafka/filler 2>/dev/null
       true
       """;
 
