@@ -29,13 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Ends an interrupted round on an encrypted cluster, where a broker differs from the inventory. */
 @Timeout(60)
 class InterruptedLockOutTest {
-  private static final String OTHER_INVENTORY = "0".repeat(64);
-  private static final String UNFINISHED = "their retirement has not finished";
+  private static final String OTHER_DIGEST = "0".repeat(64);
+  private static final String UNFINISHED_WARNING = "their retirement has not finished";
 
   private PlanContextBuilder cluster;
   private RunScenario scenario;
-  private Resource settings;
-  private String inventory;
+  private Resource serverProperties;
+  private String digest;
   @TempDir Path folder;
 
   @BeforeEach
@@ -49,53 +49,47 @@ class InterruptedLockOutTest {
                   ? new Answer.AssignedPartitions(List.of(0, 1, 2), List.of())
                   : new Answer.Failure("not simulated", true);
     }
-    inventory = InventoryHistory.digest(cluster.inventory());
-    settings =
+    digest = InventoryHistory.digest(cluster.inventory());
+    serverProperties =
         cluster.resources("kafka", "node1").stream()
             .filter(each -> each instanceof File file && file.path().endsWith("server.properties"))
             .findFirst()
             .orElseThrow();
-    scenario.nodes.get("node1").differs(settings, "content");
+    scenario.nodes.get("node1").differs(serverProperties, "content");
   }
 
-  private void resume(String inventoryOfTheRound) {
+  private void resume(String digestOfTheRound) {
     Map<String, HostProgress> done = new TreeMap<>();
     for (String host : cluster.hosts()) {
       done.put(cluster.host(host).address(), HostProgress.DUE.at(HostProgress.State.DONE));
     }
-    ReinstallRecord record = new ReinstallRecord(1, 9, done, inventoryOfTheRound);
+    ReinstallRecord record = new ReinstallRecord(1, 9, done, digestOfTheRound);
     Installer unused = (environment, timeout, cancellation) -> Optional.of("it must not run");
     ReinstallOptions options =
         new ReinstallOptions(unused, Duration.ofMinutes(5), false, null, UserConsent.GIVEN);
-    cluster
-        .hosts()
-        .forEach(
-            host ->
-                scenario
-                    .nodes
-                    .get(host)
-                    .facts
-                    .file(ReinstallRecord.EVIDENCE, record.file().content()));
+    for (FakeSession node : scenario.nodes.values()) {
+      node.facts.file(ReinstallRecord.EVIDENCE, record.file().content());
+    }
     scenario.run(
         new ReinstallOperation(options, new NewHostKeys(new FakeHostKeys(), Map.of(), folder)));
   }
 
   private void assertTheBrokerIsLeftAlone() {
     assertThat(scenario.exit()).as("%s", scenario.events).isZero();
-    assertThat(scenario.events.toString()).doesNotContain(UNFINISHED);
-    assertThat(scenario.nodes.get("node1").drift).containsKey(settings.id());
+    assertThat(scenario.events.toString()).doesNotContain(UNFINISHED_WARNING);
+    assertThat(scenario.nodes.get("node1").drift).containsKey(serverProperties.id());
   }
 
   @Test
   void withTheInventoryOfTheRoundTheDifferenceCountsAsAnUnfinishedRestart() {
-    resume(inventory);
+    resume(digest);
 
-    assertThat(scenario.events.toString()).contains(UNFINISHED);
+    assertThat(scenario.events.toString()).contains(UNFINISHED_WARNING);
   }
 
   @Test
   void anEditIsNotTakenForTheRestOfTheRestart() {
-    resume(OTHER_INVENTORY);
+    resume(OTHER_DIGEST);
 
     assertTheBrokerIsLeftAlone();
   }
@@ -103,11 +97,10 @@ class InterruptedLockOutTest {
   @Test
   void theInventoryOfTheRoundDoesNotUndoOneThatWasInstalledSince() {
     var run = scenario.inputs().runInfo();
-    InventoryHistory history =
-        InventoryHistory.NONE.with(inventory, run).with(OTHER_INVENTORY, run);
+    InventoryHistory history = InventoryHistory.NONE.with(digest, run).with(OTHER_DIGEST, run);
     scenario.nodes.get("node2").facts.file(InventoryHistory.EVIDENCE, history.file().content());
 
-    resume(inventory);
+    resume(digest);
 
     assertTheBrokerIsLeftAlone();
   }
