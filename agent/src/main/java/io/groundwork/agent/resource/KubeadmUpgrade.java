@@ -31,6 +31,16 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       Pattern.compile(
           "error execution phase preflight|\\[preflight] Some fatal errors|\\[upgrade/version] FATAL");
 
+  /**
+   * kubeadm's preflight gives a Job 15 seconds. After a restart of the API server, the controller
+   * manager and the scheduler can be idle for a minute, although their pods are ready.
+   */
+  private static final Pattern SLOW_JOB =
+      Pattern.compile("\\[ERROR CreateJob].* did not complete in ");
+
+  private static final int TRIES = 6;
+  private static final int KUBELET_PORT = 10250;
+
   public KubeadmUpgrade {
     ignored = List.copyOf(ignored);
   }
@@ -42,7 +52,7 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
 
   @Override
   public DiagnosisRequest diagnosis() {
-    return DiagnosisRequest.ofUnit("kubelet.service", 0, List.of());
+    return DiagnosisRequest.ofUnit("kubelet.service", KUBELET_PORT, List.of());
   }
 
   @Override
@@ -60,6 +70,11 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       command.add("--ignore-preflight-errors=" + String.join(",", ignored));
     }
     CommandResult result = node.run(LIMIT, command);
+    for (int tries = 1;
+        tries < TRIES && !result.ok() && SLOW_JOB.matcher(result.output()).find();
+        tries++) {
+      result = node.run(LIMIT, command);
+    }
     if (!result.ok()) {
       if (!isContinued && NOTHING_CHANGED.matcher(result.output()).find()) {
         // The inventory may return to the former version.
