@@ -23,10 +23,11 @@ final class LastStartJournal {
   private static final Pattern LINE =
       Pattern.compile("^(?<time>\\S+) \\S+ (?<who>[^\\s:\\[]+)(?:\\[[0-9]+])?: (?<what>.*)$");
 
-  /** Kafka has started, or a ZooKeeper member serves. */
+  /** Kafka or the kubelet has started, or a ZooKeeper member serves. */
   private static final Pattern SUCCESS =
       Pattern.compile(
-          "INFO .*(?:Kafka Server started|\\[KafkaServer id=\\d+] started|Peer state changed: \\w+ - broadcast|Using checkIntervalMs=)");
+          "INFO .*(?:Kafka Server started|\\[KafkaServer id=\\d+] started|Peer state changed: \\w+ - broadcast|Using checkIntervalMs=)"
+              + "|] \"Started kubelet\"");
 
   private static final Pattern END =
       Pattern.compile(

@@ -111,6 +111,24 @@ class LastStartJournalTest {
   }
 
   @Test
+  void theErrorsOfAKubeletBeforeItHasStartedAreOver() {
+    String journal =
+        systemd("Started kubelet.service - kubelet, the node's agent of Kubernetes.")
+            + HEAD
+            + "kubelet[8]: E1121 09:00:00.6 8 log.go:32] \"RuntimeConfig from runtime service failed\"\n"
+            + HEAD
+            + "kubelet[8]: I1121 09:00:00.8 8 server.go:1289] \"Started kubelet\"\n"
+            + HEAD
+            + "kubelet[8]: E1121 09:00:00.9 8 kubelet.go:1688] \"Failed to start ContainerManager\"\n";
+
+    assertThat(LastStartJournal.ofFailure(journal))
+        .contains("ContainerManager")
+        .doesNotContain("RuntimeConfig");
+    assertThat(LastStartJournal.ofRunning(journal, Instant.parse("2026-11-21T09:05:00Z")))
+        .isEmpty();
+  }
+
+  @Test
   void allLinesOfAMemberThatHasNotJoinedYetCount() {
     assertThat(
             LastStartJournal.ofRunning(

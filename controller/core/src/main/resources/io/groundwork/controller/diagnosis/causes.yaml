@@ -18,7 +18,7 @@
 - name: unit-stopped
   pattern: '^(?<unit>\S+) was stopped at (?<time>[^\n]+) and did not fail$'
   means: systemd reports that ${unit} was stopped at ${time}, by systemctl stop or by a shutdown of the machine
-  next: Find out who stopped it and why. To start it again, run 'groundwork install'.
+  next: Find out who stopped it and why. To start it again, run 'groundwork install', or 'systemctl start ${unit}' on the host if it is a part of Kubernetes.
 
 - name: file-system-full
   pattern: '^No room in (?<path>/[^:\n]*): (?<free>\d+ MB) free of (?<size>\d+ MB) at (?<at>[^\n]+)$'

@@ -70,6 +70,14 @@ class KnownCausesTest {
   }
 
   @Test
+  void theAdviceForAStoppedKubeletNamesTheCommandThatStartsIt() {
+    String text = "kubelet.service was stopped at Thu 2026-12-17 09:12:44 UTC and did not fail";
+
+    assertThat(KnownCauses.builtIn().find(text).orElseThrow().next())
+        .contains("'systemctl start kubelet.service'");
+  }
+
+  @Test
   void ordinaryMessagesHaveNoCause() {
     assertThat(KnownCauses.builtIn().find(message("nothing-known"))).isEmpty();
   }
