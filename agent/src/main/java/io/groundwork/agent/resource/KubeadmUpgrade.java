@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
  */
 public record KubeadmUpgrade(String from, String to, boolean isFirst, List<String> ignored)
     implements Resource {
+  public static final int KUBELET_PORT = 10250;
+
   /** Includes pulling images, and the five minutes that kubeadm gives each of four servers. */
   private static final Duration LIMIT = Duration.ofMinutes(45);
 
@@ -38,8 +40,7 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
   private static final Pattern SLOW_JOB =
       Pattern.compile("\\[ERROR CreateJob].* did not complete in ");
 
-  private static final int TRIES = 6;
-  private static final int KUBELET_PORT = 10250;
+  private static final int SLOW_JOB_ATTEMPTS = 6;
 
   public KubeadmUpgrade {
     ignored = List.copyOf(ignored);
@@ -70,9 +71,7 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       command.add("--ignore-preflight-errors=" + String.join(",", ignored));
     }
     CommandResult result = node.run(LIMIT, command);
-    for (int tries = 1;
-        tries < TRIES && !result.ok() && SLOW_JOB.matcher(result.output()).find();
-        tries++) {
+    for (int attempts = 1; attempts < SLOW_JOB_ATTEMPTS && failedOnSlowJob(result); attempts++) {
       result = node.run(LIMIT, command);
     }
     if (!result.ok()) {
@@ -85,5 +84,9 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
           "kubeadm upgrade failed: " + errors + KubeadmOutput.imageAdvice(errors));
     }
     new UpgradeRecord(from, to, Milestone.CONFIGURED).write(node);
+  }
+
+  private static boolean failedOnSlowJob(CommandResult result) {
+    return !result.ok() && SLOW_JOB.matcher(result.output()).find();
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.node;
 
 import io.groundwork.agent.query.NodeRequirement;
 import io.groundwork.agent.query.NodeRequirement.Kind;
+import io.groundwork.agent.resource.KubeadmUpgrade;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Node;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class PreflightRules {
   public static final List<Integer> CONTROL_PLANE_PORTS = List.of(6443, 10259, 10257, 2379, 2380);
-  public static final int KUBELET_PORT = 10250;
+  public static final int KUBELET_PORT = KubeadmUpgrade.KUBELET_PORT;
   public static final int LEAST_CPUS = 2;
   public static final int LEAST_MEGABYTES = 1700;
   public static final List<String> MANIFESTS =
