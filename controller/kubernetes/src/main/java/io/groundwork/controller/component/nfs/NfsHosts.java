@@ -7,6 +7,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Determines which hosts are servers and which can mount their exports. */
@@ -20,6 +21,9 @@ public final class NfsHosts {
 
   static final String MOUNT = "nfs-mount";
 
+  private static final Function<Inventory, List<Host>> SERVERS =
+      inventory -> inventory.with(NAME).stream().filter(h -> !exports(h).isEmpty()).toList();
+
   private NfsHosts() {}
 
   static boolean serves(Host host) {
@@ -32,7 +36,7 @@ public final class NfsHosts {
   }
 
   static List<Host> servers(Inventory inventory) {
-    return inventory.with(NAME).stream().filter(h -> !exports(h).isEmpty()).toList();
+    return inventory.once(SERVERS);
   }
 
   /** Checks whether any server allows the host to mount an export. */
