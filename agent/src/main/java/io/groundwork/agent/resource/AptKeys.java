@@ -40,7 +40,7 @@ final class AptKeys {
       if (name.matches()) {
         byte[] text = node.read(SOURCES + "/" + file, LONGEST_SOURCE);
         Matcher source = URL_AND_KEY.matcher(new String(text, StandardCharsets.UTF_8));
-        if (source.find() && failures.contains(source.group(1))) {
+        if (source.find() && failures.contains(location(source.group(1)))) {
           new Repository(name.group(1), source.group(1), source.group(2), List.of(), List.of())
               .downloadKey(node);
           isRenewed = true;
@@ -48,6 +48,11 @@ final class AptKeys {
       }
     }
     return isRenewed;
+  }
+
+  /** Returns the part of a URL that apt's messages keep: they omit a login, and have "file:/". */
+  private static String location(String url) {
+    return url.replaceFirst("^\\w+://([^/]*@)?", "");
   }
 
   /** Returns what to do if apt's output names an expired key; otherwise empty. */

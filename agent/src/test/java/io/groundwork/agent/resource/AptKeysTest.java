@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades a package from a repository whose downloaded key apt no longer accepts. */
@@ -41,8 +42,13 @@ class AptKeysTest {
     node =
         new LiveNode(
             root, this::run, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""));
+    add(URL);
+  }
+
+  private void add(String url) throws IOException {
+    refused = "none";
     Repository repository =
-        new Repository("kubernetes", URL, URL + "Release.key", List.of("/"), List.of());
+        new Repository("kubernetes", url, URL + "Release.key", List.of("/"), List.of());
     repository.apply(node, repository.observe(node));
     refused = published;
     hasNewLists = false;
@@ -78,6 +84,21 @@ class AptKeysTest {
       })
   void theKeyIsDownloadedAgain(String words) throws IOException {
     complaint = words;
+    published = Repository.ARMOR + " extended";
+
+    upgrade();
+
+    assertThat(machine.at(KEY)).hasContent(published);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "file:///srv/deb/, file:/srv/deb/",
+    "https://reader:p%40ss@m.example.net/deb, https://m.example.net/deb/"
+  })
+  void aRepositoryIsRecognizedInAptsSpelling(String url, String spelling) throws IOException {
+    add(url);
+    failingRepository = spelling;
     published = Repository.ARMOR + " extended";
 
     upgrade();
