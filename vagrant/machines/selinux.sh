@@ -63,13 +63,21 @@ step_enforcing() {
   groundwork plan
 }
 
+# Debian's policy forbids fapolicyd to begin watching the mounts.
+restart_fapolicyd() {
+  on node2 'setenforce 0; systemctl restart fapolicyd'
+  eventually 120 on node2 "journalctl _SYSTEMD_INVOCATION_ID=\$(systemctl show -P InvocationID fapolicyd) | grep 'Starting to listen'"
+  on node2 'setenforce 1'
+}
+
 # fapolicyd gets the rules with which EL ships it, and then those of docs/platforms.md.
 step_fapolicyd() {
-  on node2 'cp /usr/share/fapolicyd/sample-rules/{10,20,21,30,40,41,42,70,72,95}-* /etc/fapolicyd/rules.d; systemctl start fapolicyd'
-  eventually 120 on node2 'journalctl -b -u fapolicyd | grep "Starting to listen"'
+  on node2 'cp /usr/share/fapolicyd/sample-rules/{10,20,21,30,40,41,42,70,72,95}-* /etc/fapolicyd/rules.d'
+  restart_fapolicyd
   ends_with 4 'fapolicyd runs on the node' check --limit node2
   grep '^allow perm=any' "$vagrant/../docs/platforms.md" |
-    on node2 'cat >/etc/fapolicyd/rules.d/35-groundwork.rules; fagenrules --load && systemctl restart fapolicyd'
+    on node2 'cat >/etc/fapolicyd/rules.d/35-groundwork.rules; fagenrules --load'
+  restart_fapolicyd
   ends_with 0 'fapolicyd is running' check --limit node2
   groundwork restart --limit node2 --yes
 }
