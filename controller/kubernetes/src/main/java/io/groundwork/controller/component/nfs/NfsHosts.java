@@ -21,8 +21,7 @@ public final class NfsHosts {
 
   static final String MOUNT = "nfs-mount";
 
-  private static final Function<Inventory, List<Host>> SERVERS =
-      inventory -> inventory.with(NAME).stream().filter(h -> !exports(h).isEmpty()).toList();
+  private static final Function<Inventory, List<Host>> SERVERS = NfsHosts::findServers;
 
   private NfsHosts() {}
 
@@ -37,6 +36,10 @@ public final class NfsHosts {
 
   static List<Host> servers(Inventory inventory) {
     return inventory.once(SERVERS);
+  }
+
+  private static List<Host> findServers(Inventory inventory) {
+    return inventory.with(NAME).stream().filter(h -> !exports(h).isEmpty()).toList();
   }
 
   /** Checks whether any server allows the host to mount an export. */
