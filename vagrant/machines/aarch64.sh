@@ -4,13 +4,14 @@
 
 # with_emulation COMMAND…: meanwhile, this machine runs programs for aarch64, which creating the host needs.
 with_emulation() {
-  local formats=/proc/sys/fs/binfmt_misc exit=0
+  local formats=/proc/sys/fs/binfmt_misc exit=0 mounted_here=no
   [ -f /usr/lib/binfmt.d/qemu-aarch64.conf ] || { apt-get -qq update && apt-get -qqy --no-install-recommends install qemu-user-static; }
   command -v arch-test >/dev/null || apt-get -qqy install arch-test
-  mountpoint -q $formats || mount -t binfmt_misc none $formats
+  mountpoint -q $formats || { mount -t binfmt_misc none $formats && mounted_here=yes; }
   [ -f $formats/groundwork-lab ] || sed 's/^:qemu-aarch64:/:groundwork-lab:/' /usr/lib/binfmt.d/qemu-aarch64.conf >$formats/register
   "$@" || exit=$?
   echo -1 >$formats/groundwork-lab
+  [ $mounted_here = no ] || umount $formats
   return $exit
 }
 
