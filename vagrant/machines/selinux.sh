@@ -63,7 +63,7 @@ step_enforcing() {
   groundwork plan
 }
 
-# Debian's policy forbids fapolicyd to begin watching the mounts.
+# SELinux is permissive during the start: Debian's policy denies fapolicyd the call with which it watches the mounts.
 restart_fapolicyd() {
   on node2 'setenforce 0; systemctl restart fapolicyd'
   eventually 120 on node2 "journalctl _SYSTEMD_INVOCATION_ID=\$(systemctl show -P InvocationID fapolicyd) | grep 'Starting to listen'"

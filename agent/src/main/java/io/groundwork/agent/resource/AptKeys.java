@@ -40,7 +40,7 @@ final class AptKeys {
       if (name.matches()) {
         byte[] text = node.read(SOURCES + "/" + file, LONGEST_SOURCE);
         Matcher source = URL_AND_KEY.matcher(new String(text, StandardCharsets.UTF_8));
-        if (source.find() && failures.contains(location(source.group(1)))) {
+        if (source.find() && failures.contains(withoutSchemeAndLogin(source.group(1)))) {
           new Repository(name.group(1), source.group(1), source.group(2), List.of(), List.of())
               .downloadKey(node);
           isRenewed = true;
@@ -50,8 +50,8 @@ final class AptKeys {
     return isRenewed;
   }
 
-  /** Returns the part of a URL that apt's messages keep: they omit a login, and have "file:/". */
-  private static String location(String url) {
+  /** apt's messages omit the login of a URL, and shorten "file:///" to "file:/". */
+  private static String withoutSchemeAndLogin(String url) {
     return url.replaceFirst("^\\w+://([^/]*@)?", "");
   }
 

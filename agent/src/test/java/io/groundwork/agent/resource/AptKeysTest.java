@@ -37,15 +37,15 @@ class AptKeysTest {
   private boolean hasNewLists;
 
   @BeforeEach
-  void addRepository() throws IOException {
+  void createNode() throws IOException {
     machine = new TempMachine(root);
     node =
         new LiveNode(
             root, this::run, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""));
-    add(URL);
+    addRepository(URL);
   }
 
-  private void add(String url) throws IOException {
+  private void addRepository(String url) throws IOException {
     refused = "none";
     Repository repository =
         new Repository("kubernetes", url, URL + "Release.key", List.of("/"), List.of());
@@ -97,7 +97,7 @@ class AptKeysTest {
     "https://reader:p%40ss@m.example.net/deb, https://m.example.net/deb/"
   })
   void aRepositoryIsRecognizedInAptsSpelling(String url, String spelling) throws IOException {
-    add(url);
+    addRepository(url);
     failingRepository = spelling;
     published = Repository.ARMOR + " extended";
 
