@@ -97,6 +97,13 @@
       <version>${snappy.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- How a broker reads its users at a start, in tests. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-metadata</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -153,6 +153,9 @@ public final class KafkaAccountChanges {
                 passwords.add(
                     new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
     passwords.removeIf(each -> comparison.keepsPassword(each.user()));
+    if (passwords.stream().anyMatch(each -> PlaceholderUser.mustPrecede(each.user()))) {
+      alter(List.of(PlaceholderUser.password(StoredAccounts.OWN_KIND.mechanism())));
+    }
     alter(passwords);
     delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
     return new Answer.Text("changed users and ACLs");
@@ -206,7 +209,10 @@ public final class KafkaAccountChanges {
           deletions.add(new UserScramCredentialDeletion(user, mechanism));
         }
       }
-      alter(deletions);
+      if (!deletions.isEmpty()) {
+        alter(List.of(PlaceholderUser.password(mechanism)));
+        alter(deletions);
+      }
     }
   }
 

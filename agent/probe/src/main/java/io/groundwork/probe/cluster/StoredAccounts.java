@@ -19,7 +19,7 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 /**
  * The users and ACLs that a cluster has.
  *
- * @param passwords the kinds of each user's passwords
+ * @param passwords the kinds of each user's passwords, without the placeholder
  * @param acls without the record, and without the deny-write ACLs of fail-overs
  */
 record StoredAccounts(
@@ -37,6 +37,7 @@ record StoredAccounts(
     Map<String, List<ScramCredentialInfo>> passwords = new TreeMap<>();
     AdminFutures.get(admin.describeUserScramCredentials().all(), "listing users", deadline)
         .forEach((user, description) -> passwords.put(user, description.credentialInfos()));
+    passwords.remove(PlaceholderUser.NAME);
     Collection<AclBinding> all =
         AdminFutures.get(
             admin.describeAcls(AclBindingFilter.ANY).values(), "listing ACLs", deadline);

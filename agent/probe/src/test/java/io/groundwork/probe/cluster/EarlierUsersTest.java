@@ -130,10 +130,10 @@ class EarlierUsersTest {
     cluster.install(keeping());
 
     assertRefused(keeping(READER), BY_HAND);
-    assertThat(cluster.passwords).isEmpty();
+    assertThat(cluster.users()).isEmpty();
 
     cluster.install(keeping(READER, BY_HAND));
-    assertThat(cluster.passwords).containsOnlyKeys("ops");
+    assertThat(cluster.users()).containsOnly("ops");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterUserScramCredentialsResult;
 import org.apache.kafka.clients.admin.CreateAclsResult;
@@ -41,6 +42,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
+import org.apache.kafka.common.metadata.RemoveUserScramCredentialRecord;
+import org.apache.kafka.common.metadata.UserScramCredentialRecord;
+import org.apache.kafka.image.ScramDelta;
+import org.apache.kafka.image.ScramImage;
 
 /** The users, ACLs and connectors of a cluster, in memory. It refuses what a controller refuses. */
 final class FakeAccounts {
@@ -58,6 +63,7 @@ final class FakeAccounts {
   boolean isConfigTopicOffline;
   int changesUntilKilled = Integer.MAX_VALUE;
   private final Map<AclBindingFilter, AclBinding> acls = new HashMap<>();
+  private final ScramDelta metadataLog = new ScramDelta(ScramImage.EMPTY);
 
   private final Admin admin =
       (Admin)
@@ -103,6 +109,24 @@ final class FakeAccounts {
 
   void setPassword(String user, ScramMechanism mechanism, int iterations) {
     passwords.computeIfAbsent(user, name -> new HashMap<>()).put(mechanism, iterations);
+    metadataLog.replay(
+        new UserScramCredentialRecord().setName(user).setMechanism(mechanism.type()));
+  }
+
+  Set<String> users() {
+    return withoutPlaceholder(passwords.keySet());
+  }
+
+  /** Returns the users that Kafka's own code finds at a start, if there is no snapshot yet. */
+  Set<String> usersAfterRestart(ScramMechanism mechanism) {
+    return withoutPlaceholder(
+        metadataLog.apply().mechanisms().getOrDefault(mechanism, Map.of()).keySet());
+  }
+
+  private static Set<String> withoutPlaceholder(Set<String> users) {
+    return users.stream()
+        .filter(user -> !user.equals(PlaceholderUser.NAME))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the ACLs that concern clients. */
@@ -184,11 +208,13 @@ final class FakeAccounts {
     return FakeAdmin.create(AlterUserScramCredentialsResult.class, Map.of());
   }
 
-  private void deletePassword(String user, ScramMechanism mechanism) {
+  void deletePassword(String user, ScramMechanism mechanism) {
     if (passwords.getOrDefault(user, new HashMap<>()).remove(mechanism) == null) {
       throw new IllegalArgumentException("no such credential");
     }
     passwords.values().removeIf(Map::isEmpty);
+    metadataLog.replay(
+        new RemoveUserScramCredentialRecord().setName(user).setMechanism(mechanism.type()));
   }
 
   private Object describeUsers() {

@@ -64,7 +64,7 @@ class TakenAwayRightsTest {
     cluster.install(keeping());
 
     assertThat(cluster.all()).containsExactly(AccountRecord.BEGUN);
-    assertThat(cluster.passwords).containsOnlyKeys("guest");
+    assertThat(cluster.users()).containsOnly("guest");
     assertThat(cluster.review(keeping()).formerLogins()).isEmpty();
   }
 
@@ -75,7 +75,7 @@ class TakenAwayRightsTest {
 
     cluster.install(keeping(READER, "ops=a"));
 
-    assertThat(cluster.passwords).isEmpty();
+    assertThat(cluster.users()).isEmpty();
     assertThat(cluster.rights()).containsExactlyInAnyOrder(READER, BY_HAND);
   }
 
@@ -161,7 +161,7 @@ class TakenAwayRightsTest {
       each.install(next);
 
       assertThat(each.all()).as("killed after %d", kills).isEqualTo(expected.all());
-      assertThat(each.passwords).containsOnlyKeys("ops");
+      assertThat(each.users()).containsOnly("ops");
     }
     assertThat(kills).isGreaterThan(10);
   }
@@ -190,7 +190,7 @@ class TakenAwayRightsTest {
         .containsExactly("user connect-shop", SHOP);
     cluster.install(keeping(WORKERS));
     assertThat(cluster.rights()).containsExactlyInAnyOrder(WORKERS, MIRROR);
-    assertThat(cluster.passwords).containsOnlyKeys("kafka-connect", "connect-mirror-prod-messages");
+    assertThat(cluster.users()).containsOnly("kafka-connect", "connect-mirror-prod-messages");
   }
 
   @Test
@@ -208,7 +208,7 @@ class TakenAwayRightsTest {
     cluster.hasConfigTopic = false;
     cluster.install(keeping());
     assertThat(cluster.rights()).isEmpty();
-    assertThat(cluster.passwords).isEmpty();
+    assertThat(cluster.users()).isEmpty();
   }
 
   @Test
@@ -241,7 +241,7 @@ class TakenAwayRightsTest {
     cluster.install(Listing.removing(READER, WORKERS).adding("kafka-connect"::equals));
 
     assertThat(cluster.rights()).containsExactlyInAnyOrder(ADMIN, WORKERS);
-    assertThat(cluster.passwords).containsOnlyKeys("ops", "ann", "kafka-connect");
+    assertThat(cluster.users()).containsOnly("ops", "ann", "kafka-connect");
     assertThat(cluster.review(keeping(READER, WORKERS)).takenAway())
         .containsExactly("user ann", ADMIN);
   }
@@ -253,7 +253,7 @@ class TakenAwayRightsTest {
     cluster.install(keeping(READER, "ann").adding(user -> true));
 
     assertThat(cluster.rights()).containsExactly(READER);
-    assertThat(cluster.passwords).containsOnlyKeys("ops", "ann");
+    assertThat(cluster.users()).containsOnly("ops", "ann");
     assertThat(cluster.passwords.get("ann")).isEqualTo(Map.of(ScramMechanism.SCRAM_SHA_512, 4097));
   }
 }

@@ -142,7 +142,7 @@ class TakenAwayRightsIT {
     assertThat(acls(root, "ops")).containsExactly("WRITE notes");
     assertThat(acls(root, "connect-lines")).isEmpty();
     assertThat(root.describeUserScramCredentials().users().get())
-        .containsExactlyInAnyOrder("root", "kafka-connect");
+        .containsExactlyInAnyOrder("root", "kafka-connect", "groundwork-placeholder-64309");
     CommandOutput again = run(inventory, "install").expectExit(0);
     assertThat(again.count("changed")).isZero();
     assertThat(again.out()).doesNotContain("ACLs recorded");

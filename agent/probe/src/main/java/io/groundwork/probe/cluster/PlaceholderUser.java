@@ -1,0 +1,37 @@
+package io.groundwork.probe.cluster;
+
+import java.util.UUID;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+
+/**
+ * A user without ACLs, whose password nobody knows. It keeps a starting KRaft member from losing
+ * all passwords after a user was deleted.
+ *
+ * <p>The member applies all changes since its last snapshot at once, in the order of a HashMap of
+ * the users' names. If a deletion leaves a mechanism without users at that point, Kafka's
+ * ScramDelta also drops the users that follow. The placeholder comes first in that order.
+ */
+final class PlaceholderUser {
+  /** The number puts the name into the first bucket of a HashMap with up to 65,536 buckets. */
+  static final String NAME = "groundwork-placeholder-64309";
+
+  private static final int FEWEST_BUCKETS = 16;
+
+  private PlaceholderUser() {}
+
+  /** Checks whether a user would come before a placeholder that is created later. */
+  static boolean mustPrecede(String user) {
+    int hash = user.hashCode();
+    return (hash ^ (hash >>> 16)) % FEWEST_BUCKETS == 0;
+  }
+
+  static UserScramCredentialAlteration password(ScramMechanism mechanism) {
+    return new UserScramCredentialUpsertion(
+        NAME,
+        new ScramCredentialInfo(mechanism, StoredAccounts.OWN_KIND.iterations()),
+        UUID.randomUUID().toString());
+  }
+}

@@ -1,0 +1,73 @@
+package io.groundwork.probe.cluster;
+
+import static io.groundwork.probe.cluster.Listing.keeping;
+import static io.groundwork.probe.cluster.Listing.removing;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.KafkaAccounts;
+import java.util.Collection;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.junit.jupiter.api.Test;
+
+class PasswordsAfterRestartTest {
+  private static KafkaAccounts listing(Collection<String> users) {
+    return keeping(users.stream().map(user -> user + " may READ topic a").toArray(String[]::new));
+  }
+
+  @Test
+  void withoutThePlaceholderKafkaLosesTheUsersThatStay() throws Exception {
+    FakeAccounts cluster = new FakeAccounts();
+    cluster.install(listing(List.of("explorer", "shop")));
+
+    cluster.deletePassword("shop", ScramMechanism.SCRAM_SHA_512);
+
+    assertThat(cluster.users()).containsExactly("explorer");
+    assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_512)).isEmpty();
+  }
+
+  @Test
+  void aStartingBrokerKnowsTheListedUsersWhicheverWereDeleted() throws Exception {
+    Random random = new Random(1);
+    for (int round = 0; round < 300; round++) {
+      FakeAccounts cluster = new FakeAccounts();
+      Set<String> users = new TreeSet<>();
+      for (int edit = 0; edit < 4; edit++) {
+        users.removeIf(user -> random.nextBoolean());
+        random.ints(random.nextInt(12), 0, 1000).forEach(number -> users.add("user" + number));
+
+        cluster.install(listing(users));
+
+        assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_512)).isEqualTo(users);
+      }
+    }
+  }
+
+  @Test
+  void passwordsOfAnotherMechanismStayToo() throws Exception {
+    FakeAccounts cluster = new FakeAccounts();
+    cluster.install(listing(List.of("shop")));
+    cluster.setPassword("shop", ScramMechanism.SCRAM_SHA_256, 4096);
+    cluster.setPassword("explorer", ScramMechanism.SCRAM_SHA_256, 4096);
+
+    cluster.install(keeping());
+
+    assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_256)).containsExactly("explorer");
+  }
+
+  @Test
+  void thePlaceholderIsNeitherReportedNorRemoved() throws Exception {
+    FakeAccounts cluster = new FakeAccounts();
+    cluster.install(listing(List.of("shop")));
+    assertThat(cluster.passwords).containsOnlyKeys("shop");
+    cluster.install(keeping());
+
+    assertThat(cluster.review(removing()).takenAway()).isEmpty();
+    cluster.install(removing());
+
+    assertThat(cluster.passwords).containsOnlyKeys(PlaceholderUser.NAME);
+  }
+}
