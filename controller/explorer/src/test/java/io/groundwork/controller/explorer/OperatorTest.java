@@ -80,6 +80,19 @@ class OperatorTest {
   }
 
   @Test
+  void aLockOutMayRestartTheComponentsThatThePlanNames() throws Exception {
+    String plan =
+        "{event: note, text: 'restarts may follow to lock the old keys out: kafka-controller, zookeeper'}";
+    cluster.answer("plan", 2, plan);
+    cluster.effect = step -> cluster.hosts.add("node1 process zookeeper = second");
+    take(NEW_HEAP);
+
+    cluster.answer("plan", 2, plan);
+    cluster.effect = step -> cluster.hosts.add("node1 process kafka = second");
+    fails(Check.RESTARTS, NEW_HEAP);
+  }
+
+  @Test
   void aStoppedClusterMustBeReadableOnlyAfterItsRecovery() throws Exception {
     cluster.dataCheck =
         () -> {

@@ -52,9 +52,10 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
 
   /** Checks whether this plan says that a component starts or restarts on a host. */
   boolean announcesStart(String host, String component) {
-    // A numbered stage announces its restarts in a sentence, without the hosts.
-    return eventsOf("note")
-            .anyMatch(note -> note.path("text").asText().matches("\\d+\\. .*restart.*"))
+    // A numbered stage and a lock-out announce their restarts in a sentence, without the hosts.
+    String sentence =
+        "\\d+\\. .*restart.*|.*restarts may follow.*: (.*, )?" + component + "(, .*)?";
+    return eventsOf("note").anyMatch(note -> note.path("text").asText().matches(sentence))
         || eventsOf("changes")
             .flatMap(event -> event.path("components").valueStream())
             .filter(change -> change.path("component").asText().equals(component))

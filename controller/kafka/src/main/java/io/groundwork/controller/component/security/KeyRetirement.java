@@ -63,7 +63,9 @@ public final class KeyRetirement implements LiveStages {
     }
     if (keys.isRestarting() || run.hasTransitions(present)) {
       hasBegun = true;
-      note("after these changes, further rolling restarts may follow to lock the old keys out");
+      note(
+          "after these changes, further rolling restarts may follow to lock the old keys out: "
+              + String.join(", ", keys.services()));
       return present;
     }
     PlanContext next = keys.nextStage();

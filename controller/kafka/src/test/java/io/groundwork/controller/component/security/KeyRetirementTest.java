@@ -116,6 +116,7 @@ class KeyRetirementTest {
     renew();
     run.hasTransitions = true;
     assertThat(ClusterKeys.of(target()).acceptsFormer()).isFalse();
+    assertThat(run.events).singleElement().asString().contains("keys out: kafka, kafka-controller");
     run.runAll(keys, Timing.FOLLOW_UP);
     assertThat(run.begun).hasSize(2);
     assertThat(cluster.keys().due()).isNull();
