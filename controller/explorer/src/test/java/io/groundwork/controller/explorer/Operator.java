@@ -255,7 +255,7 @@ final class Operator {
     boolean cannotBeNew =
         Stream.of(inventories.get(0), verified)
                 .anyMatch(each -> each.has("kafka/adopted") || each.has("zookeeper/adopted"))
-            || (verified.has("zookeeper") && verified.has("kafka-controller"));
+            || (verified.has("zookeeper") && !verified.hostsWith("kafka-controller").isEmpty());
     if (hasFailedOver || cannotBeNew) {
       return;
     }

@@ -153,6 +153,18 @@ class OperatorTest {
   }
 
   @Test
+  void aMigrationIsNotInstalledAfreshEvenIfItsControllersHaveNoSettings() throws Exception {
+    Operator migrating = new Operator(World.named("migration"), cluster);
+    migrating.take(
+        Yaml.parse("{kind: any, edits: {kafka-controller: null}, run: install}", Step.class));
+    cluster.journal.clear();
+
+    migrating.compareWithFreshInstall();
+
+    assertThat(cluster.journal).isEmpty();
+  }
+
+  @Test
   void aRefusedEditDoesNotHideTheNextStep() throws Exception {
     cluster.answer("install", 3);
     take(NEW_HEAP);
