@@ -54,6 +54,12 @@ public record KafkaAccounts(
   /** The wanted value of what is deleted. A plan's overview would leave out an empty one. */
   public static final String REMOVED = "removed";
 
+  /**
+   * The user that protects the other passwords from a fault of KRaft. The number puts the name into
+   * the first bucket of a HashMap with up to 65,536 buckets.
+   */
+  public static final String PLACEHOLDER = "groundwork-placeholder-64309";
+
   private static final int READ_MILLIS = 30_000;
   private static final int CHANGE_MILLIS = 60_000;
 

@@ -197,6 +197,7 @@ public final class ClusterContents {
                         .sorted()
                         .toList()
                         .toString()));
+    found.remove(Contents.USER + PlaceholderUser.NAME);
     KafkaFuture<Collection<AclBinding>> rights = admin.describeAcls(AclBindingFilter.ANY).values();
     AdminFutures.await(rights, "listing ACLs", SecurityDisabledException.class, deadline);
     if (!rights.isCompletedExceptionally()) {

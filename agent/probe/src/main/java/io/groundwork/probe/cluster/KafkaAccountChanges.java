@@ -153,7 +153,9 @@ public final class KafkaAccountChanges {
                 passwords.add(
                     new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
     passwords.removeIf(each -> comparison.keepsPassword(each.user()));
-    if (passwords.stream().anyMatch(each -> PlaceholderUser.mustPrecede(each.user()))) {
+    // A warning advises the operator to delete the former logins by hand.
+    if (!comparison.review().formerLogins().isEmpty()
+        || passwords.stream().anyMatch(each -> PlaceholderUser.mustPrecede(each.user()))) {
       alter(List.of(PlaceholderUser.password(StoredAccounts.OWN_KIND.mechanism())));
     }
     alter(passwords);

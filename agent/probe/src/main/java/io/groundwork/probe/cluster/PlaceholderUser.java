@@ -1,5 +1,6 @@
 package io.groundwork.probe.cluster;
 
+import io.groundwork.agent.resource.KafkaAccounts;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -7,16 +8,16 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
 /**
- * A user without ACLs, whose password nobody knows. It keeps a starting KRaft member from losing
- * all passwords after a user was deleted.
+ * A user without ACLs, with a random password that is not stored. It keeps a starting KRaft member
+ * from losing all passwords after a user was deleted.
  *
  * <p>The member applies all changes since its last snapshot at once, in the order of a HashMap of
  * the users' names. If a deletion leaves a mechanism without users at that point, Kafka's
- * ScramDelta also drops the users that follow. The placeholder comes first in that order.
+ * ScramDelta also drops the users that follow. The placeholder comes first in that order, except
+ * for older users in the same bucket.
  */
 final class PlaceholderUser {
-  /** The number puts the name into the first bucket of a HashMap with up to 65,536 buckets. */
-  static final String NAME = "groundwork-placeholder-64309";
+  static final String NAME = KafkaAccounts.PLACEHOLDER;
 
   private static final int FEWEST_BUCKETS = 16;
 

@@ -59,6 +59,17 @@ class PasswordsAfterRestartTest {
   }
 
   @Test
+  void theUserOfAnEarlierReleaseCanBeDeletedByHandAsAdvised() throws Exception {
+    FakeAccounts cluster = new FakeAccounts();
+    cluster.setPassword("shop", ScramMechanism.SCRAM_SHA_512, 8192);
+    cluster.install(listing(List.of("explorer")));
+
+    cluster.deletePassword("shop", ScramMechanism.SCRAM_SHA_512);
+
+    assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_512)).containsExactly("explorer");
+  }
+
+  @Test
   void thePlaceholderIsNeitherReportedNorRemoved() throws Exception {
     FakeAccounts cluster = new FakeAccounts();
     cluster.install(listing(List.of("shop")));

@@ -91,7 +91,12 @@ final class Traffic implements AutoCloseable {
       }
     } finally {
       producer.close(CLOSE_TIMEOUT);
-      consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+      try {
+        consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+      } catch (KafkaException e) {
+        // A refused login is thrown here again. The checks after the step judge it.
+        System.out.println("    the load ends with " + e.getCause());
+      }
     }
   }
 

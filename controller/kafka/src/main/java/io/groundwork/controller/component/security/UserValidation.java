@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
@@ -16,7 +17,8 @@ public final class UserValidation {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   /** Names with a meaning of their own. */
-  private static final Set<String> RESERVED = Set.of(HostIdentity.MEMBERS, "ANONYMOUS");
+  private static final Set<String> RESERVED =
+      Set.of(HostIdentity.MEMBERS, "ANONYMOUS", KafkaAccounts.PLACEHOLDER);
 
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}\\*?|\\*");
 

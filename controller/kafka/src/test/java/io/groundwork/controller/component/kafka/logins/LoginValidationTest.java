@@ -52,6 +52,7 @@ class LoginValidationTest {
           security/users/shop | {login: company-certificate} | the subject of shop is missing or not valid
           security/users/shop | {login: kerberos, subject: etl@EXAMPLE.COM} | etl and shop are both etl@EXAMPLE.COM
           security/users/groundwork | {login: oauth} | 'groundwork' is not a valid name
+          security/users/groundwork-placeholder-64309 | {} | is not a valid name
           security/users/alice/subject | CN=alice | alice has a subject, but Groundwork issues its password
           security/users/etl/renewal | 2 | etl logs in with kerberos, but has a password or a renewal
           kafka/listeners/realm/advertised | 10.0.0.1 | advertises no name
