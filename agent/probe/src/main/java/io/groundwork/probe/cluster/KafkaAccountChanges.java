@@ -153,10 +153,11 @@ public final class KafkaAccountChanges {
                 passwords.add(
                     new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
     passwords.removeIf(each -> comparison.keepsPassword(each.user()));
-    // A warning advises the operator to delete the former logins by hand.
-    if (!comparison.review().formerLogins().isEmpty()
-        || passwords.stream().anyMatch(each -> PlaceholderUser.mustPrecede(each.user()))) {
-      alter(List.of(PlaceholderUser.password(StoredAccounts.OWN_KIND.mechanism())));
+    // The warning about former logins advises the operator to delete them by hand.
+    boolean mayBeDeletedByHand = !comparison.review().formerLogins().isEmpty();
+    if (mayBeDeletedByHand
+        || passwords.stream().anyMatch(each -> PlaceholderUser.sharesBucketWith(each.user()))) {
+      alter(List.of(PlaceholderUser.newPassword(StoredAccounts.OWN_KIND.mechanism())));
     }
     alter(passwords);
     delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
@@ -212,7 +213,7 @@ public final class KafkaAccountChanges {
         }
       }
       if (!deletions.isEmpty()) {
-        alter(List.of(PlaceholderUser.password(mechanism)));
+        alter(List.of(PlaceholderUser.newPassword(mechanism)));
         alter(deletions);
       }
     }

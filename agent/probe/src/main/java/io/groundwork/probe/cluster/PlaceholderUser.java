@@ -23,13 +23,13 @@ final class PlaceholderUser {
 
   private PlaceholderUser() {}
 
-  /** Checks whether a user would come before a placeholder that is created later. */
-  static boolean mustPrecede(String user) {
+  /** Within a bucket the older user comes first, so such a user must be created after this one. */
+  static boolean sharesBucketWith(String user) {
     int hash = user.hashCode();
     return (hash ^ (hash >>> 16)) % FEWEST_BUCKETS == 0;
   }
 
-  static UserScramCredentialAlteration password(ScramMechanism mechanism) {
+  static UserScramCredentialAlteration newPassword(ScramMechanism mechanism) {
     return new UserScramCredentialUpsertion(
         NAME,
         new ScramCredentialInfo(mechanism, StoredAccounts.OWN_KIND.iterations()),
