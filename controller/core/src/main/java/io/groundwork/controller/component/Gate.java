@@ -34,6 +34,13 @@ public interface Gate {
     return false;
   }
 
+  /**
+   * Returns the gate for a run that leaves out the changes of its phase, and must not await them.
+   */
+  default Gate withoutChanges() {
+    return this;
+  }
+
   /** Returns how long the gate may stay closed, without progress, before the run stops. */
   Duration timeout();
 

@@ -71,6 +71,11 @@ public record Phase(
         component, title, runsAhead, waitsForRestart, other, rollingRestartPolicy, gates, steps);
   }
 
+  /** Returns the same phase without resources, and with gates that do not wait for them. */
+  public Phase withoutChanges() {
+    return with(Map.of()).withGates(gates.stream().map(Gate::withoutChanges).toList());
+  }
+
   /** Returns the same phase with other gates. */
   public Phase withGates(List<Gate> other) {
     return new Phase(

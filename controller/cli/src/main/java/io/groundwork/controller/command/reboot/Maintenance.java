@@ -90,6 +90,7 @@ public record Maintenance(RunContext context, ClusterServices services, Set<Stri
     List<Gate> gates =
         phase.gates().stream()
             .filter(gate -> isService || gate.host() == null || hosts.contains(gate.host()))
+            .map(Gate::withoutChanges)
             .toList();
     services.gateRunner().requireOpen(gates.stream().filter(gate -> !gate.writes()).toList());
     if (isService) {

@@ -169,7 +169,7 @@ public record PhaseList(List<Phase> phases) {
                 work.put(name, resources);
               }
             });
-    return phase.with(work);
+    return work.isEmpty() ? phase.withoutChanges() : phase.with(work);
   }
 
   /** Returns the phases of a host in order, without those that have no resources for it. */

@@ -93,16 +93,7 @@ public final class ClusterAccounts {
                 }
               }
             });
-    return phase
-        .with(work)
-        .withGates(
-            phase.gates().stream()
-                .map(
-                    gate ->
-                        gate instanceof ListedAccounts listed
-                            ? new ListedAccounts(listed.brokers(), listed.listed(), false)
-                            : gate)
-                .toList());
+    return phase.withoutChanges().with(work);
   }
 
   KafkaAccounts resource() {

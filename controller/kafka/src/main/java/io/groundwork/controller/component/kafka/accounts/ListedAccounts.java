@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -12,7 +13,7 @@ import java.util.Set;
 
 /**
  * Names users and rights of the cluster that are not in the inventory. They close the gate only if
- * the inventory wants them removed.
+ * the inventory wants them removed, and the run may remove them.
  *
  * @param listed users and rights of the inventory, in the form of {@link KafkaQuery.Accounts}
  */
@@ -24,6 +25,11 @@ record ListedAccounts(Brokers brokers, Set<String> listed, boolean removesOthers
   @Override
   public String name() {
     return "users and rights";
+  }
+
+  @Override
+  public Gate withoutChanges() {
+    return new ListedAccounts(brokers, listed, false);
   }
 
   @Override
