@@ -35,7 +35,8 @@ public interface Gate {
   }
 
   /**
-   * Returns the gate for a run that leaves out the changes of its phase, and must not await them.
+   * Returns the gate to check when the run does not apply this gate's phase, as with {@code
+   * --limit} or after a reboot. It must not wait for the phase's changes.
    */
   default Gate withoutChanges() {
     return this;
