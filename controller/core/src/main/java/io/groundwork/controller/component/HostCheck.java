@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Refusal;
@@ -29,7 +30,12 @@ public record HostCheck(Findings findings, String host, String name) {
     add(Level.ERROR, seen, why, action);
   }
 
-  /** Does the same with a refusal. */
+  /** Reports damage that only the advice repairs. */
+  public void error(String seen, String why, Advice advice) {
+    findings.add(Finding.error(host, name, seen, why, advice));
+  }
+
+  /** Reports a refusal as an error. */
   public void error(Refusal refusal) {
     error(refusal.what(), refusal.why(), refusal.next());
   }

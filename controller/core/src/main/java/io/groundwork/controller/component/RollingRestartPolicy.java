@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -112,8 +113,13 @@ public interface RollingRestartPolicy {
     return Finding.error(host, "data-gone", seen, why, action);
   }
 
+  static Finding missingData(String host, String seen, String why, Advice advice) {
+    return Finding.error(host, "data-gone", seen, why, advice);
+  }
+
   /** Returns the finding as the verdict of a gate that stays closed. */
   static Verdict.Never verdict(Finding finding) {
-    return new Verdict.Never(finding.seen() + ": " + finding.why() + ". " + finding.action());
+    return new Verdict.Never(
+        finding.seen() + ": " + finding.why() + ". " + finding.action(), finding.advice());
   }
 }

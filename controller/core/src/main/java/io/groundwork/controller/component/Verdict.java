@@ -2,7 +2,9 @@ package io.groundwork.controller.component;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.report.Advice;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a gate. */
 public sealed interface Verdict {
@@ -22,7 +24,16 @@ public sealed interface Verdict {
   record NotYet(String why) implements Verdict {}
 
   /** The gate is closed for good: waiting cannot help. */
-  record Never(String why) implements Verdict {}
+  record Never(String why, @Nullable Advice advice) implements Verdict {
+    public Never(String why) {
+      this(why, null);
+    }
+
+    /** Creates the verdict with the text of the advice after its cause. */
+    public static Never advising(String cause, Advice advice) {
+      return new Never(cause + ". " + advice.text(), advice);
+    }
+  }
 
   /**
    * Evaluates the answer. Without one, the gate is closed, for good if asking again cannot help.

@@ -75,7 +75,8 @@ public sealed interface Event {
       @NodeOutput @Nullable String proof,
       @NodeOutput @Nullable String why,
       long millis,
-      @Nullable Reason reason)
+      @Nullable Reason reason,
+      @Json(inline = true) @Nullable Advice advice)
       implements Event {
     /**
      * @param explanation the proof if the verdict is pass, otherwise why the gate is closed
@@ -96,7 +97,8 @@ public sealed interface Event {
           verdict.equals("pass") ? explanation : null,
           verdict.equals("pass") ? null : explanation,
           millis,
-          reason);
+          reason,
+          null);
     }
 
     /** Creates an event without a reason. */
@@ -108,6 +110,10 @@ public sealed interface Event {
         String explanation,
         long millis) {
       this(host, component, gate, verdict, explanation, millis, null);
+    }
+
+    public GateChecked withAdvice(@Nullable Advice other) {
+      return new GateChecked(host, component, gate, verdict, proof, why, millis, reason, other);
     }
 
     /** Returns the proof, or why the gate is closed. */
@@ -133,8 +139,32 @@ public sealed interface Event {
       String seen,
       String why,
       @Json("do") String action,
-      @Json("mends") boolean fixedByInstall)
+      @Json("mends") boolean fixedByInstall,
+      @Json(inline = true) @Nullable Advice advice)
       implements Event {
+
+    /** Creates a finding whose next step is only a text. */
+    public Finding(
+        @Nullable String host,
+        String check,
+        Level level,
+        String seen,
+        String why,
+        String action,
+        boolean fixedByInstall) {
+      this(host, check, level, seen, why, action, fixedByInstall, null);
+    }
+
+    /** Creates an error whose next step can be followed. */
+    public static Finding error(
+        @Nullable String host, String check, String seen, String why, Advice advice) {
+      return new Finding(host, check, Level.ERROR, seen, why, advice.text(), false, advice);
+    }
+
+    public Finding withLevel(Level other) {
+      return new Finding(host, check, other, seen, why, action, fixedByInstall, advice);
+    }
+
     /** Creates an error that install does not fix. */
     public static Finding error(
         @Nullable String host, String check, String seen, String why, String action) {
@@ -257,8 +287,20 @@ public sealed interface Event {
       String what,
       String why,
       @Json("do") String nextStep,
-      @Json("exit") int exitCode)
-      implements Event {}
+      @Json("exit") int exitCode,
+      @Json(inline = true) @Nullable Advice advice)
+      implements Event {
+
+    /** Creates a failure whose next step is only a text. */
+    public Failed(@Nullable String host, String what, String why, String nextStep, int exitCode) {
+      this(host, what, why, nextStep, exitCode, null);
+    }
+
+    /** Creates a failure whose next step can be followed. */
+    public Failed(@Nullable String host, String what, String why, Advice advice, int exitCode) {
+      this(host, what, why, advice.text(), exitCode, advice);
+    }
+  }
 
   /**
    * A past run, read from its log or from the history on a node.

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.controller.fixture.Advice;
+import io.groundwork.controller.fixture.AdvisedEdits;
 import io.groundwork.controller.fixture.FakeZnodes;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -103,7 +103,7 @@ class AvailabilityRisksTest {
             .get(0)
             .action();
 
-    assertThat(Advice.edits(action))
+    assertThat(AdvisedEdits.edits(action))
         .hasSize(2)
         .allSatisfy(edit -> edit.applyTo(PlanContextBuilder.threeNodes()));
   }

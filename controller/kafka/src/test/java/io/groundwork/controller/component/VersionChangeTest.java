@@ -7,7 +7,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.plan.PhaseList;
-import io.groundwork.controller.fixture.Advice;
+import io.groundwork.controller.fixture.AdvisedEdits;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
@@ -164,13 +164,15 @@ class VersionChangeTest {
     kafkaVersion("3.5.2");
     running("node1", "3.9.1", "");
     recordStart("node2", "zookeeper", "3.9.3", "");
-    List<Advice.Edit> edits =
+    List<AdvisedEdits.Edit> edits =
         FindingText.errors(cluster.preflight()).stream()
             .filter(finding -> finding.check().endsWith("-version"))
-            .flatMap(finding -> Advice.edits(finding.action()).stream())
+            .flatMap(finding -> AdvisedEdits.edits(finding.action()).stream())
             .distinct()
             .toList();
-    assertThat(edits).extracting(Advice.Edit::value).containsExactlyInAnyOrder("3.9.0", "3.9.3");
+    assertThat(edits)
+        .extracting(AdvisedEdits.Edit::value)
+        .containsExactlyInAnyOrder("3.9.0", "3.9.3");
 
     edits.forEach(edit -> edit.applyTo(cluster));
 

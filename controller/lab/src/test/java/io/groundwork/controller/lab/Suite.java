@@ -32,6 +32,9 @@ public final class Suite {
   /** Members that join, leave or are rebuilt. */
   static final String SCALING = "scaling";
 
+  /** Damaged clusters, which are repaired by following the advice. */
+  static final String REPAIRS = "repairs";
+
   /** Topics, quotas, and what Connect owns in Kafka. */
   static final String TOPICS = "topics";
 

@@ -191,13 +191,14 @@ public final class GateRunner {
     boolean passed = verdict instanceof Verdict.Pass;
     context.report(
         new Event.GateChecked(
-            gate.host(),
-            gate.component(),
-            gate.name(),
-            passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
-            verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
-            millis,
-            passed ? null : diagnose(gate, verdict.why())));
+                gate.host(),
+                gate.component(),
+                gate.name(),
+                passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
+                verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
+                millis,
+                passed ? null : diagnose(gate, verdict.why()))
+            .withAdvice(verdict instanceof Verdict.Never never ? never.advice() : null));
     return verdict;
   }
 

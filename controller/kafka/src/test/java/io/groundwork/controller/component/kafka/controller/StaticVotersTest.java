@@ -16,7 +16,7 @@ import io.groundwork.controller.component.Verdict.Pass;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.fixture.AdoptedKraft;
-import io.groundwork.controller.fixture.Advice;
+import io.groundwork.controller.fixture.AdvisedEdits;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.FindingText;
@@ -167,6 +167,6 @@ class StaticVotersTest {
         .extracting(Finding::action)
         .containsExactly("Set components.kafka.version to 3.5.0 or later, with its archive.");
     cluster.set("/components/kafka/archive", "/srv/dist/kafka_2.13-3.5.0.tgz");
-    Advice.edits(risks.get(0).action()).get(0).applyTo(cluster);
+    AdvisedEdits.edits(risks.get(0).action()).get(0).applyTo(cluster);
   }
 }

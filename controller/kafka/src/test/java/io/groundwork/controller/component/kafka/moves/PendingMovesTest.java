@@ -9,7 +9,7 @@ import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.moves.DroppedDirectories.Way;
 import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
-import io.groundwork.controller.fixture.Advice;
+import io.groundwork.controller.fixture.AdvisedEdits;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -104,7 +104,7 @@ class PendingMovesTest {
       throws Exception {
     kafka.partition(topic, 10, "0/data/1", "1/data/1", "2/data/1");
     cluster.set(TOPICS, "{" + topic + ": {replicas: 1}}");
-    List<Advice.Edit> edits = Advice.edits(pending().refusals().get(0).action());
+    List<AdvisedEdits.Edit> edits = AdvisedEdits.edits(pending().refusals().get(0).action());
     assertThat(edits).hasSize(choices);
 
     edits.get(taken).applyTo(cluster);

@@ -1,0 +1,69 @@
+package io.groundwork.controller.report;
+
+import io.groundwork.agent.annotation.Json;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The ways out of a refusal, as a value that a script or a test can follow. The printed text is
+ * made from it.
+ *
+ * @param remedies alternatives, the least costly first
+ */
+public record Advice(@Json("advice") List<Remedy> remedies) {
+
+  /** What only the operator can know, and what decides between remedies. */
+  public enum Premise {
+    ALWAYS(""),
+    MACHINE_DOWN("If the machine is down, "),
+    MACHINE_LOST("If the machine is lost, "),
+    MACHINE_NOT_REPLACED("To go on without it for good, "),
+    REINSTALLED("If the machine was reinstalled, "),
+    DISK_UNMOUNTED("If a disk is not mounted, "),
+    DISK_DEAD("If the disk is dead, "),
+    DATA_ELSEWHERE("If the data is in another place, "),
+    DATA_COPIED("If you have copied the data there, "),
+    DATA_LOST("If the data is lost, "),
+    LOSS_ACCEPTED("To accept the loss, "),
+    MISTAKE("If that was a mistake, ");
+
+    private final String clause;
+
+    Premise(String clause) {
+      this.clause = clause;
+    }
+  }
+
+  /** Steps to take in their order, if the premise holds. */
+  public record Remedy(@Json("if") Premise premise, List<AdviceStep> steps) {
+    private String text() {
+      String all =
+          premise.clause
+              + steps.stream().map(AdviceStep::text).collect(Collectors.joining(", then "));
+      return Character.toUpperCase(all.charAt(0)) + all.substring(1);
+    }
+  }
+
+  public static Advice of(AdviceStep... steps) {
+    return when(Premise.ALWAYS, steps);
+  }
+
+  public static Advice when(Premise premise, AdviceStep... steps) {
+    return new Advice(List.of(new Remedy(premise, List.of(steps))));
+  }
+
+  /** Adds an alternative. */
+  public Advice or(Premise premise, AdviceStep... steps) {
+    return or(when(premise, steps));
+  }
+
+  public Advice or(Advice other) {
+    return new Advice(Stream.concat(remedies.stream(), other.remedies.stream()).toList());
+  }
+
+  /** Returns one sentence for each remedy. */
+  public String text() {
+    return remedies.stream().map(each -> each.text() + ".").collect(Collectors.joining(" "));
+  }
+}
