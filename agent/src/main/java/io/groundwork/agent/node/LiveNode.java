@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -82,6 +83,11 @@ public final class LiveNode extends LiveView implements Node {
       }
       parent.sync();
     }
+  }
+
+  @Override
+  public InputStream open(String path) throws IOException {
+    return Files.newInputStream(at(path), LinkOption.NOFOLLOW_LINKS);
   }
 
   private static boolean isBusy(FileSystemException e) {

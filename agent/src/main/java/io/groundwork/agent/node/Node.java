@@ -21,6 +21,9 @@ public interface Node extends NodeView, CommandRunner {
    */
   void write(String path, byte[] content, int uid, int gid, int mode) throws IOException;
 
+  /** Opens a file that is too large for {@link #read}, in a directory that only root can write. */
+  InputStream open(String path) throws IOException;
+
   /** Creates one directory. Its parent must exist. */
   void makeDirectory(String path, int uid, int gid, int mode) throws IOException;
 

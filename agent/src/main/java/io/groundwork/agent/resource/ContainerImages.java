@@ -7,10 +7,10 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.ParentDirectories;
 import io.groundwork.agent.resource.files.TreeRemoval;
-import io.groundwork.agent.resource.kubernetes.ImageNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -87,10 +87,7 @@ public record ContainerImages(String name, String algorithm, String digest, long
   }
 
   private void load(Node node, String file) throws IOException {
-    // Some tools put ./ before the names in the archive.
-    CommandResult index =
-        node.run(LIMIT, List.of("tar", "-xOf", file, "--no-anchored", ImageNames.INDEX));
-    List<String> names = index.ok() ? ImageNames.inIndex(index.output()) : List.of();
+    List<String> names = ArchiveInfo.images(node.open(file));
     if (names.isEmpty()) {
       throw new IOException(
           name + " is not an archive of named images; create it with docker save NAME:TAG");

@@ -7,12 +7,13 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContainerImagesTest {
-  private static final byte[] ARCHIVE = {1, 2, 3, 4};
+  private static final byte[] ARCHIVE = Tarball.images();
   private final ContainerImages images =
       new ContainerImages("images.tar", "sha512", Tarball.sha512(ARCHIVE), ARCHIVE.length);
 
@@ -43,9 +44,12 @@ class ContainerImagesTest {
 
   @Test
   void aFileWithoutNamedImagesIsRefusedAndDeleted() throws IOException {
-    for (String index : new String[] {"", "[{\"RepoTags\":null}]"}) {
-      machine.kubernetes.imageIndex = index;
-      assertThatThrownBy(this::apply).hasMessageContaining("not an archive of named images");
+    byte[] unnamed = new Tarball().file("manifest.json", 0644, "[{\"RepoTags\":null}]").gzipped();
+    for (byte[] bytes : List.of(new byte[] {1, 2, 3, 4}, unnamed)) {
+      machine.tarballs.put(Tarball.sha512(bytes), bytes);
+      var other = new ContainerImages("other", "sha512", Tarball.sha512(bytes), bytes.length);
+      assertThatThrownBy(() -> other.apply(machine.node(), other.observe(machine.view())))
+          .hasMessageContaining("not an archive of named images");
     }
     assertThat(machine.state().keySet()).noneMatch(path -> path.contains("import-"));
     assertThat(machine.kubernetes.images).isEmpty();

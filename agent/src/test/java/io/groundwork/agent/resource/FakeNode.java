@@ -21,6 +21,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.FileModes;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -289,6 +290,11 @@ public final class FakeNode extends GoldenCaseState implements Node {
       return answer(objects.kind());
     }
     return answer(query.getClass().getSimpleName());
+  }
+
+  @Override
+  public InputStream open(String path) throws IOException {
+    return new ByteArrayInputStream(read(path, Integer.MAX_VALUE));
   }
 
   @Override

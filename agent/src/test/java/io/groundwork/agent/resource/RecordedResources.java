@@ -41,12 +41,16 @@ final class RecordedResources {
   /** Returns a machine to which all of them are applied. */
   static TempMachine machine(Path root) throws IOException {
     TempMachine machine = new TempMachine(root);
-    machine.tarballs.put(Tarball.sha512(IMAGES), IMAGES);
+    // The bytes that name the sample's record are no archive, so the image starts as imported.
+    machine.put(RevertContext.RECORDS + "images/" + Tarball.sha512(IMAGES), "");
+    machine.kubernetes.images.add("docker.io/lab/zookeeper:3.9");
     machine.put("/etc/hosts", HOSTS);
     Files.createDirectories(machine.at("/var/lib/groundwork/zookeeper"));
     LiveNode node = machine.node();
     for (Resource resource : ALL) {
-      resource.apply(node, resource.observe(node));
+      if (!(resource instanceof ContainerImages)) {
+        resource.apply(node, resource.observe(node));
+      }
     }
     return machine;
   }

@@ -213,7 +213,8 @@ class ResourceRulesTest {
             List.of("certificate"),
             "/etc/kafka/host.pem",
             "/etc/kafka/authority.pem"),
-        new ContainerImages("images.tar", "sha512", Tarball.sha512(PLAIN), 4),
+        new ContainerImages(
+            "images.tar", "sha512", Tarball.sha512(Tarball.images()), Tarball.images().length),
         new EtcdDataSetAside("/opt/before-rebuild"),
         KUBERNETES,
         new HeldPackages("kubeadm", List.of("kubectl"), "1.29.6"),
@@ -294,6 +295,7 @@ class ResourceRulesTest {
     TempMachine machine = new TempMachine(root);
     machine.tarballs.put(Tarball.sha512(TARBALL), TARBALL);
     machine.tarballs.put(Tarball.sha512(PLAIN), PLAIN);
+    machine.tarballs.put(Tarball.sha512(Tarball.images()), Tarball.images());
     Files.createDirectories(root.resolve("opt/tool"));
     FakeSystemd.FakeUnit unit = machine.systemd.unit("kafka.service");
     unit.atStart = () -> started(machine, unit);

@@ -31,6 +31,13 @@ final class Tarball {
         .hardLink("tool-1.0/lib/b.jar", "tool-1.0/lib/a.jar");
   }
 
+  /** Returns an archive of one image, with the ./ that some tools put before names. */
+  static byte[] images() {
+    return new Tarball()
+        .file("./manifest.json", 0644, "[{\"RepoTags\":[\"lab/zookeeper:3.9\"]}]")
+        .plain();
+  }
+
   Tarball directory(String name) {
     return add(new TarArchiveEntry(name, TarArchiveEntry.LF_DIR, true), "");
   }

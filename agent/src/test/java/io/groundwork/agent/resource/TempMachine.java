@@ -288,7 +288,7 @@ public final class TempMachine implements CommandRunner {
       }
       case "firewall-cmd" -> firewalld.run(argv);
       case "blkid", "wipefs", "mkfs.xfs", "mount" -> disks.run(argv);
-      case "tar", "ctr", "kubeadm", "kubectl", "ip" -> kubernetes.run(argv);
+      case "ctr", "kubeadm", "kubectl", "ip" -> kubernetes.run(argv);
       case "setenforce" -> {
         put("/sys/fs/selinux/enforce", argv.get(1) + "\n");
         yield new CommandResult(0, "");

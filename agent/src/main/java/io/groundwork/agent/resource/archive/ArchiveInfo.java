@@ -119,14 +119,15 @@ public record ArchiveInfo(
 
   /** Reads a file that is not a release. If it is an archive of images, reads their names. */
   static ArchiveInfo ofOtherFile(Path file) throws IOException {
-    List<String> images = images(file);
+    List<String> images = images(Files.newInputStream(file));
     Map<String, String> release =
         images.isEmpty() ? Map.of() : Map.of(IMAGES, String.join(" ", images));
     return new ArchiveInfo("", Files.size(file), release, List.of());
   }
 
-  private static List<String> images(Path file) {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
+  /** Returns the names of the images in an archive, and closes it. Other files have none. */
+  public static List<String> images(InputStream archive) {
+    try (InputStream in = new BufferedInputStream(archive, BUFFER)) {
       in.mark(2);
       boolean isCompressed = (in.read() | in.read() << 8) == GZIPInputStream.GZIP_MAGIC;
       in.reset();

@@ -23,9 +23,6 @@ public final class FakeKubernetes {
   public static final String ROUTES = "/proc/net/route";
   public static final String NO_ROUTES = "Iface Destination Gateway Flags RefCnt Use Metric Mask\n";
 
-  /** The table of images in an archive. */
-  public String imageIndex = "[{\"Config\":\"c.json\",\"RepoTags\":[\"lab/zookeeper:3.9\"]}]";
-
   /** The Secrets that Pulsar has already, as a table; null if the API server does not answer. */
   public @Nullable String pulsarSecrets = "";
 
@@ -47,9 +44,6 @@ public final class FakeKubernetes {
 
   public CommandResult run(List<String> argv) throws IOException {
     switch (argv.get(0)) {
-      case "tar" -> {
-        return new CommandResult(imageIndex.isEmpty() ? 2 : 0, imageIndex);
-      }
       case "ctr" -> images.add("docker.io/lab/zookeeper:3.9");
       case "kubeadm" -> {
         if (argv.get(1).equals("init")) {

@@ -24,5 +24,5 @@ public record AgentRuntime(Bundle agent, String probeDigest, Supplier<Bundle> pr
    * @param unpacked the bytes on the node's disk
    */
   public record Bundle(
-      String kind, String digest, Path tarball, String sha256, long size, long unpacked) {}
+      String kind, String digest, Path file, String sha256, long size, long unpacked) {}
 }

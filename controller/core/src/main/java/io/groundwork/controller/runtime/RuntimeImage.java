@@ -49,8 +49,8 @@ final class RuntimeImage {
   }
 
   // A fixed time stamp in whole seconds. Class-data archives record the time stamps of the image
-  // and the jar, and tar stores only whole seconds.
-  private static final FileTime STAMP = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
+  // and the jar, and a bundle stores only whole seconds.
+  static final FileTime STAMP = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
   private final Path home;
   private final boolean runsHere;
 

@@ -1,19 +1,22 @@
 package io.groundwork.controller.runtime;
 
+import io.groundwork.agent.resource.archive.EntryName;
+import io.groundwork.agent.resource.archive.TarEntries;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
 import io.groundwork.controller.session.ArchiveSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /** Fetches the JDKs that the inventory names, and unpacks them in the cache. */
 public final class RuntimeJdks {
@@ -63,31 +66,42 @@ public final class RuntimeJdks {
       Path unpacking = cache.resolve("unpacking");
       RuntimeImage.delete(unpacking);
       Files.createDirectories(unpacking);
-      tar(file, unpacking);
+      try (InputStream in = archiveSource.open(file.digest());
+          InputStream plain = new GZIPInputStream(in, 1 << 16)) {
+        extract(new TarEntries(plain), unpacking);
+      }
       Files.move(unpacking.resolve(file.topDirectory()), home, StandardCopyOption.ATOMIC_MOVE);
     }
     return home;
   }
 
-  private void tar(ArchiveFile file, Path directory) throws IOException {
-    Process tar =
-        new ProcessBuilder(List.of("tar", "-xz", "--no-same-owner"))
-            .directory(directory.toFile())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try {
-      try (InputStream in = archiveSource.open(file.digest());
-          OutputStream out = tar.getOutputStream()) {
-        in.transferTo(out);
+  private static void extract(TarEntries tar, Path directory) throws IOException {
+    for (TarArchiveEntry entry = tar.next(); entry != null; entry = tar.next()) {
+      Path path = placeOf(entry.getName(), directory);
+      if (entry.isDirectory()) {
+        Files.createDirectories(path);
+      } else if (entry.isSymbolicLink()) {
+        Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
+      } else if (entry.isLink()) {
+        Files.createLink(path, placeOf(entry.getLinkName(), directory));
+      } else {
+        Files.copy(tar.content(), path, StandardCopyOption.REPLACE_EXISTING);
+        String mode = (entry.getMode() & 0111) == 0 ? "rw-r--r--" : "rwxr-xr-x";
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
       }
-      if (tar.waitFor() != 0) {
-        throw new IOException("tar failed with exit status " + tar.exitValue());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      tar.destroyForcibly();
     }
+  }
+
+  /** Returns the path of an entry and creates its parents, none of which may be a link. */
+  private static Path placeOf(String name, Path directory) throws IOException {
+    Path path = directory;
+    for (String element : EntryName.of(name, 0).elements()) {
+      if (Files.isSymbolicLink(path)) {
+        throw new IOException(name + " is below a link");
+      }
+      Files.createDirectories(path);
+      path = path.resolve(element);
+    }
+    return path;
   }
 }

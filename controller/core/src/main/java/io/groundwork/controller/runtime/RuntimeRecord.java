@@ -38,7 +38,7 @@ final class RuntimeRecord {
         : new Bundle(
             kind,
             get(kind + ".digest"),
-            directory.resolve(kind + ".tar.gz"),
+            directory.resolve(kind + BundlePacker.ENDING),
             sha256,
             Long.parseLong(get(kind + ".size")),
             Long.parseLong(get(kind + ".unpacked")));

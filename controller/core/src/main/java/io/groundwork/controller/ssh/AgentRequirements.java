@@ -30,7 +30,7 @@ final class AgentRequirements {
           host,
           "tools missing",
           "the node has no " + String.join(", no ", node.missing()),
-          "Install them on the node. They are needed to unpack the agent.");
+          "Install the packages coreutils and gzip on the node. They unpack the agent.");
     }
   }
 

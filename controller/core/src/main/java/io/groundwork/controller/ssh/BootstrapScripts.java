@@ -1,6 +1,7 @@
 package io.groundwork.controller.ssh;
 
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
+import io.groundwork.controller.runtime.BundlePacker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,7 +78,7 @@ final class BootstrapScripts {
       fi;
       if [ -n "$s" ]; then v=$(grep -aoE "(GLIBCXX|CXXABI)_[0-9.]+" "$s" | sort -u); fi;
       echo "GROUNDWORK-NODE agent=$(is -f "$a/bin/java");probe=$(is -d "$p");arch=$(uname -m);\
-      home=$b;noexec=$x;own=$own;free=$f;writable=$(is -w "$d");tar=$(has tar);gzip=$(has gzip);\
+      home=$b;noexec=$x;own=$own;free=$f;writable=$(is -w "$d");dd=$(has dd);gzip=$(has gzip);\
       sha256sum=$(has sha256sum);head=$(has head);without=$m;cxx=$(echo $v);libc=$l";
       """
           .replace("@EXEC_HOME", EXEC_HOME)
@@ -98,11 +99,11 @@ final class BootstrapScripts {
       rm -rf "$s"; mkdir "$s" || exit 1; trap "rm -rf $s" EXIT; trap "exit 1" HUP INT TERM;
       if [ "$5" = tty ]; then stty raw -echo; fi;
       echo GROUNDWORK-READY;
-      head -c "$3" > "$s/tarball" || exit 1;
-      h=$(sha256sum < "$s/tarball"); h=${h%% *};
+      head -c "$3" > "$s/bundle" || exit 1;
+      h=$(sha256sum < "$s/bundle"); h=${h%% *};
       if [ "$h" = "$4" ]; then :; else fail "digest $h"; fi;
-      mkdir "$s/tree" && tar -xzf "$s/tarball" -C "$s/tree" || exit 1;
-      rm -f "$s/tarball"; touch "$s/tree"; chmod 0700 "$s/tree";
+      mkdir "$s/tree" && gzip -dc < "$s/bundle" | unpack "$s/tree" || exit 1;
+      rm -f "$s/bundle"; touch "$s/tree"; chmod 0700 "$s/tree";
       sync -f "$s/tree" 2>/dev/null || sync;
       mv -T "$s/tree" "$b/$1/$2" 2>/dev/null || [ -d "$b/$1/$2" ] || fail "rename";
       sync -f "$b/$1" 2>/dev/null || sync;
@@ -123,7 +124,7 @@ final class BootstrapScripts {
 
   static List<String> deliver(Bundle bundle, String home, boolean terminal) {
     return sh(
-        DELIVER,
+        BundlePacker.UNPACK + DELIVER,
         bundle.kind(),
         bundle.digest(),
         Long.toString(bundle.size()),

@@ -55,7 +55,7 @@ final class BundleUpload {
    */
   private boolean send(Bundle bundle, OutputStream in) throws IOException {
     byte[] chunk = new byte[CHUNK];
-    try (InputStream file = Files.newInputStream(bundle.tarball())) {
+    try (InputStream file = Files.newInputStream(bundle.file())) {
       int n;
       while ((n = file.read(chunk)) > 0) {
         try {

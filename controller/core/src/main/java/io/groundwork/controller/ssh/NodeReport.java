@@ -38,7 +38,7 @@ record NodeReport(
       }
     }
     List<String> missing = new ArrayList<>();
-    for (String tool : List.of("tar", "gzip", "sha256sum", "head")) {
+    for (String tool : List.of("dd", "gzip", "sha256sum", "head")) {
       if (!is(fields, tool)) {
         missing.add(tool);
       }

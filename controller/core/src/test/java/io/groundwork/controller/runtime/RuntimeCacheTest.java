@@ -2,20 +2,14 @@ package io.groundwork.controller.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.resource.archive.TarEntries;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,10 +38,13 @@ class RuntimeCacheTest {
 
   @Test
   void suchAJdkIsCopiedAndGetsNoClassDataArchive() throws IOException {
-    Map<String, String> files = files(cache.of(jdk).agent());
+    Path files = unpack(cache.of(jdk).agent());
 
-    assertThat(files).containsKeys("bin/java", "lib/modules").doesNotContainKey("lib/src.zip");
-    assertThat(files.get("agent.args"))
+    assertThat(files.resolve("bin/java")).exists();
+    assertThat(files.resolve("lib/modules")).exists();
+    assertThat(files.resolve("lib/src.zip")).doesNotExist();
+    assertThat(files.resolve("agent.args"))
+        .content()
         .contains("io.groundwork.agent.Agent")
         .doesNotContain("SharedArchiveFile");
   }
@@ -61,7 +58,7 @@ class RuntimeCacheTest {
     Bundle probe = cache.find(jdk).probe().get();
 
     assertThat(probe.digest()).isEqualTo(announced);
-    assertThat(files(probe)).containsKey("groundwork-probe.jar");
+    assertThat(unpack(probe).resolve("groundwork-probe.jar")).exists();
     assertThat(notices).hasSize(2);
   }
 
@@ -74,15 +71,11 @@ class RuntimeCacheTest {
     assertThat(notices).hasSize(2);
   }
 
-  private static Map<String, String> files(Bundle bundle) throws IOException {
-    Map<String, String> files = new TreeMap<>();
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(bundle.tarball()))) {
-      TarEntries tar = new TarEntries(in);
-      for (var entry = tar.next(); entry != null; entry = tar.next()) {
-        files.put(
-            entry.getName(), new String(tar.content().readAllBytes(), StandardCharsets.UTF_8));
-      }
-    }
-    return files;
+  private Path unpack(Bundle bundle) throws IOException {
+    Path tree = Files.createDirectory(directory.resolve("tree"));
+    String script = BundlePacker.UNPACK + "gzip -dc < $0 | unpack $1";
+    RuntimeImage.JdkTools.run(
+        directory, List.of("sh", "-c", script, bundle.file().toString(), tree.toString()));
+    return tree;
   }
 }

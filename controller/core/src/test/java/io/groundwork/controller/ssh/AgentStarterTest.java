@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class AgentStarterTest extends SshConnectorScenario {
   private static final String HEALTHY =
-      "GROUNDWORK-NODE probe=no;tar=yes;gzip=yes;sha256sum=yes;head=yes;arch=x86_64;"
+      "GROUNDWORK-NODE probe=no;dd=yes;gzip=yes;sha256sum=yes;head=yes;arch=x86_64;"
           + "free=9999999;writable=yes;libc=glibc 2.17;";
 
   private final List<String> commands = new CopyOnWriteArrayList<>();
@@ -68,7 +68,7 @@ class AgentStarterTest extends SshConnectorScenario {
   @Test
   void anUnsuitableNodeReceivesNothing() {
     assertThat(refusalOf("free=1024").what()).isEqualTo("not enough space");
-    assertThat(refusalOf("tar=no").why()).isEqualTo("the node has no tar");
+    assertThat(refusalOf("gzip=no").why()).isEqualTo("the node has no gzip");
     assertThat(refusalOf("home=/opt/groundwork;noexec=yes").why()).contains("neither", "noexec");
     assertThat(refusalOf("home=/opt/groundwork;agent=yes").why()).contains("neither", "noexec");
     assertThat(refusalOf("home=/opt/groundwork;own=no").why()).contains("another user than root");
