@@ -15,15 +15,19 @@ sha256=$(property distributionSha256Sum)
 [[ -z ${MVNW_REPOURL:-} ]] || url=${MVNW_REPOURL%/}/${url#*/maven2/}
 home=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/$sha256
 
+# macOS has only shasum.
+digest() { if type -P sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi; }
+
 download() (
   mkdir -p "${home%/*}"
   work=$(mktemp -d "$home.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   curl -fsSL -o "$work/maven.tar.gz" "$url" || die "cannot download Maven with curl. Set MVNW_REPOURL to a mirror of Maven Central."
-  sha256sum --check --status <<<"$sha256  $work/maven.tar.gz" || die "the download does not have the SHA-256 $sha256. Check the mirror or proxy."
+  [[ $(digest <"$work/maven.tar.gz") == "$sha256"* ]] || die "the download does not have the SHA-256 $sha256. Check the mirror or proxy."
   tar -xzf "$work/maven.tar.gz" -C "$work" --no-same-owner
+  mv "$work"/apache-maven-* "$work/$sha256"
   # Another run may have finished its download first.
-  mv -T "$work"/apache-maven-* "$home" || [[ -d $home ]]
+  mv "$work/$sha256" "${home%/*}" || [[ -d $home ]]
 )
 
 [[ -d $home ]] || download

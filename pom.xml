@@ -335,7 +335,7 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.6.3,)</version></requireMavenVersion>
                 <requireJavaVersion><version>[17,)</version></requireJavaVersion>
               </rules>
             </configuration>

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the launcher in a checkout that is already built, with a fake java that prints its
@@ -97,5 +99,41 @@ class LauncherTest {
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
     String launcher = directory.resolve("groundwork").toString();
     assertThat(run("env", "OSTYPE=darwin24", "bash", launcher, "history")).contains("history");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo Apache Maven 3.6.3 Red Hat, installed",
+    "echo Apache Maven 3.10.0, installed",
+    "echo Apache Maven 4.0.0, installed",
+    "echo Apache Maven 3.5.4 Red Hat, wrapper",
+    "exit 127, wrapper"
+  })
+  void theWrapperBuildsUnlessMavenIsNewEnough(String version, String builder) throws Exception {
+    put("pom.xml", "");
+    put("mvnw", "echo wrapper");
+    put("bin/mvn", "if [ $1 = --version ]; then " + version + "; else echo installed; fi");
+
+    shell("chmod +x mvnw bin/mvn; PATH=$PWD/bin:$PATH GROUNDWORK_BUILD=yes bash groundwork");
+
+    assertThat(directory.resolve("controller/target/build.log")).hasContent(builder);
+  }
+
+  @Test
+  void aShellOfWindowsIsSentToWsl() throws Exception {
+    assertThat(shell("! OSTYPE=msys bash groundwork")).singleElement().asString().contains("WSL 2");
+  }
+
+  @Test
+  void aCheckoutWithTheLineEndsOfWindowsStarts() throws Exception {
+    Files.copy(Path.of("../.gitattributes"), directory.resolve(".gitattributes"));
+
+    shell("git init; git add .; rm groundwork; git -c core.autocrlf=true checkout groundwork");
+
+    assertThat(shell("bash groundwork history")).contains("history");
+  }
+
+  private List<String> shell(String script) throws IOException, InterruptedException {
+    return run("bash", "-ec", "unset ${!GIT_*}; cd \"$0\"; " + script, directory.toString());
   }
 }

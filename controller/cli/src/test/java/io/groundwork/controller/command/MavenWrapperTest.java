@@ -44,6 +44,20 @@ class MavenWrapperTest {
     assertThat(directory.resolve("home/wrapper/dists")).isEmptyDirectory();
   }
 
+  @Test
+  void theToolsOfMacOsSuffice() throws IOException, InterruptedException {
+    String script =
+        """
+        cp $(type -P bash sed dirname mkdir mktemp rm cp tar gzip) bin
+        echo "[[ \\$1 != -T ]] && $(type -P mv) \\"\\$@\\"" >bin/mv
+        echo "[[ \\$* == '-a 256' ]] && $(type -P sha256sum)" >bin/shasum
+        chmod +x bin/mv bin/shasum
+        PATH=$PWD/bin bash mvnw test
+        """;
+
+    assertThat(run(0, script)).isEqualTo("maven test\n");
+  }
+
   private String run(int exit, String script) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(

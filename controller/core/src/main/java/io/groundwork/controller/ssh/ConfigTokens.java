@@ -5,7 +5,6 @@ import io.groundwork.inventory.LocalPaths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -23,6 +22,7 @@ import java.util.regex.Pattern;
  * ssh_config(5), TOKENS.
  */
 record ConfigTokens(Settings settings, Map<String, String> environment) {
+  private static final int LIMIT_SECONDS = 30;
   private static final String LETTERS = "%hnprkdulLijC";
   private static final Pattern TOKEN = Pattern.compile("%(.)");
   private static final Pattern TOKEN_OR_VARIABLE = Pattern.compile("%(.)|\\$\\{(\\w+)}");
@@ -84,7 +84,8 @@ record ConfigTokens(Settings settings, Map<String, String> environment) {
       case "u" -> System.getProperty("user.name");
       case "l" -> InetAddress.getLocalHost().getHostName();
       case "L" -> InetAddress.getLocalHost().getHostName().replaceFirst("\\..*", "");
-      case "i" -> Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString();
+      case "i" ->
+          LocalProgram.run(new ProcessBuilder("id", "-u"), LIMIT_SECONDS).outOrThrow().strip();
       case "j" -> Objects.requireNonNullElse(settings.first("proxyjump"), "");
       case "C" -> sha1(expand("%l%h%p%r%j", TOKEN));
       default -> throw new IOException("the token %" + letter + " is not supported");
