@@ -14,7 +14,7 @@ public interface DownloadListener {
    *
    * @param name the file name, for messages
    * @param got the bytes received so far
-   * @param of the total size in bytes, or -1 if unknown
+   * @param of the total size in bytes, or -1 while it is unknown
    * @throws IOException to end this attempt
    */
   void onProgress(String name, long got, long of) throws IOException;

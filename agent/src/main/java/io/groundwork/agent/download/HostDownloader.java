@@ -44,21 +44,6 @@ public final class HostDownloader implements AutoCloseable {
     this.retries = retries;
   }
 
-  /** Thrown if a complete download has another digest. */
-  public static final class WrongDigestException extends IOException {
-    private static final long serialVersionUID = 1L;
-    private final String seen;
-
-    WrongDigestException(HostDownload download, String seen) {
-      super("its " + download.algorithm() + " is " + seen + ", expected " + download.digest());
-      this.seen = seen;
-    }
-
-    public String seen() {
-      return seen;
-    }
-  }
-
   /** Thrown if a download has its digest, but is not an archive of the expected kind. */
   public static final class DamagedArchiveException extends IOException {
     private static final long serialVersionUID = 1L;
@@ -108,13 +93,19 @@ public final class HostDownloader implements AutoCloseable {
    */
   public void tryFirstByte(ArchiveUrl source, @Nullable HttpProxy proxy, @Nullable Long size)
       throws IOException {
-    // Each attempt may wait for its timeout, and every host is asked.
-    DownloadRetries twice = new DownloadRetries(2, retries.firstPauseMillis());
     HttpRequests requests = requests(proxy);
-    long offered = run(twice, () -> offeredBytes(requests, source));
-    if (size != null && offered >= 0 && offered != size) {
-      throw new Refused("the server offers " + offered + " bytes, but the archive has " + size);
-    }
+    long offered =
+        runFastSiteFirst(
+            retries.twice(),
+            source,
+            site -> {
+              long bytes = offeredBytes(requests, site);
+              if (size != null && bytes >= 0 && bytes != size) {
+                throw new Refused(
+                    "the server offers " + bytes + " bytes, but the archive has " + size);
+              }
+              return bytes;
+            });
     requireSpace(size == null ? offered : size, directories.free());
   }
 
@@ -135,7 +126,12 @@ public final class HostDownloader implements AutoCloseable {
   /** Downloads a small text; see {@link HttpRequests#text}. */
   public String text(ArchiveUrl source, @Nullable HttpProxy proxy, int longest) throws IOException {
     HttpRequests requests = requests(proxy);
-    return run(retries, () -> requests.text(source, longest));
+    requireOpen();
+    try {
+      return retries.run(() -> requests.text(source, longest));
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
   }
 
   private Path createDirectory() throws IOException {
@@ -158,17 +154,14 @@ public final class HostDownloader implements AutoCloseable {
           requireSpace(Math.max(got, of), free);
           listener.onProgress(name, got, of);
         };
-    String seen =
-        run(
-            retries,
-            () ->
-                new ResumableDownload(
-                        requests, download.source(), file, download.algorithm(), limited)
-                    .run());
-    if (!seen.equals(download.digest())) {
-      throw new WrongDigestException(download, seen);
-    }
-    return file;
+    return runFastSiteFirst(
+        retries,
+        download.source(),
+        site -> {
+          new ResumableDownload(requests, site, file, download.algorithm(), limited)
+              .run(download.digest());
+          return file;
+        });
   }
 
   private void requireSpace(long bytes, long free) throws Refused {
@@ -188,17 +181,24 @@ public final class HostDownloader implements AutoCloseable {
     return new HttpRequests(url -> Optional.ofNullable(proxy), authorities);
   }
 
-  private <T> T run(DownloadRetries policy, DownloadRetries.Attempt<T> attempt) throws IOException {
+  private <T> T runFastSiteFirst(
+      DownloadRetries policy, ArchiveUrl source, DownloadRetries.SiteAttempt<T> attempt)
+      throws IOException {
     try {
-      return policy.run(
-          () -> {
+      return policy.runFastSiteFirst(
+          source,
+          site -> {
             requireOpen();
-            return attempt.run();
+            return attempt.run(site);
           });
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
+      throw interrupted();
     }
+  }
+
+  private static InterruptedIOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("interrupted");
   }
 
   private void requireOpen() throws Refused {

@@ -23,6 +23,7 @@ public final class ResumableDownload {
   private final ArchiveUrl source;
   private final Path part;
   private final Path validator;
+  private final String algorithm;
   private final MessageDigest digest;
   private final String name;
   private final DownloadListener downloadListener;
@@ -40,6 +41,7 @@ public final class ResumableDownload {
     this.source = source;
     this.part = part;
     this.validator = part.resolveSibling("part.validator");
+    this.algorithm = algorithm;
     this.digest = Digests.start(algorithm);
     this.name = source.name();
     this.downloadListener = downloadListener;
@@ -48,10 +50,11 @@ public final class ResumableDownload {
   /**
    * Downloads the complete file to the path of the partial one.
    *
-   * @return its digest, in hex
+   * @param expected its digest, in lower-case hex
+   * @throws WrongDigestException if it has another one; the file is deleted
    * @throws IOException if the download was interrupted; the next attempt can resume it
    */
-  public String run() throws IOException {
+  public void run(String expected) throws IOException {
     String same = Files.exists(validator) ? Files.readString(validator) : "";
     long existingBytes = same.isEmpty() || !Files.exists(part) ? 0 : Files.size(part);
     Map<String, String> rest = Map.of("Range", "bytes=" + existingBytes + "-", "If-Range", same);
@@ -68,7 +71,11 @@ public final class ResumableDownload {
     }
     copy(http, existingBytes);
     Files.deleteIfExists(validator);
-    return HexFormat.of().formatHex(digest.digest());
+    String seen = HexFormat.of().formatHex(digest.digest());
+    if (!seen.equals(expected)) {
+      Files.delete(part);
+      throw new WrongDigestException(algorithm, expected, seen);
+    }
   }
 
   private static boolean starts(HttpURLConnection http, long at) {
@@ -111,7 +118,9 @@ public final class ResumableDownload {
         downloadListener.onProgress(name, receivedBytes, totalBytes);
       }
     }
-    if (totalBytes >= 0 && receivedBytes != totalBytes) {
+    if (totalBytes < 0) {
+      downloadListener.onProgress(name, receivedBytes, receivedBytes);
+    } else if (receivedBytes != totalBytes) {
       throw new IOException(
           "the connection was closed after " + receivedBytes + " of " + totalBytes + " bytes");
     }

@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.download.HttpErrors;
+import io.groundwork.agent.download.WrongDigestException;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ArchiveAnswer;
 import io.groundwork.agent.query.DownloadQuery;
@@ -23,7 +24,7 @@ public record DownloadQueries(HostDownloader downloader) {
       DownloadQuery.Read read = (DownloadQuery.Read) query;
       HostDownloader.Contents contents = downloader.read(read.download(), read.content());
       return new ArchiveAnswer.Verified(contents.size(), contents.info());
-    } catch (HostDownloader.WrongDigestException e) {
+    } catch (WrongDigestException e) {
       return new ArchiveAnswer.OtherDigest(e.seen());
     } catch (HostDownloader.DamagedArchiveException e) {
       return new ArchiveAnswer.Damaged(String.valueOf(e.getMessage()));

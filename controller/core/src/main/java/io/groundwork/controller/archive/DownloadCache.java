@@ -7,6 +7,7 @@ import io.groundwork.agent.download.HttpErrors;
 import io.groundwork.agent.download.HttpRequests;
 import io.groundwork.agent.download.ResumableDownload;
 import io.groundwork.agent.download.SystemAuthorities;
+import io.groundwork.agent.download.WrongDigestException;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
@@ -65,7 +66,13 @@ final class DownloadCache {
    * @throws InvalidInputException if it cannot be downloaded, or does not match the digest
    */
   Path get(ArchiveUrl url, ExpectedDigest digest) throws InterruptedException {
-    return attempt(url, () -> locked(url, digest));
+    try {
+      return retries.runFastSiteFirst(url, site -> locked(url, site, digest));
+    } catch (WrongDigestException e) {
+      throw DigestVerifier.mismatch(url.toString(), digest, e.seen());
+    } catch (IOException e) {
+      throw failure(url, e);
+    }
   }
 
   /** Downloads a digest file on this machine. */
@@ -101,13 +108,13 @@ final class DownloadCache {
    * Downloads the file under a lock, so that only one controller does. Others wait and then find
    * the file.
    */
-  private Path locked(ArchiveUrl url, ExpectedDigest digest) throws IOException {
+  private Path locked(ArchiveUrl url, ArchiveUrl site, ExpectedDigest digest) throws IOException {
     Path place = Files.createDirectories(place(url));
     Path file = place.resolve(url.name());
     try (FileChannel channel = open(place.resolve("lock"));
         FileLock lock = channel.lock()) {
       if (!lock.isValid() || !Files.isRegularFile(file)) {
-        load(url, digest, file);
+        load(site, digest, file);
       }
     }
     return file;
@@ -118,11 +125,15 @@ final class DownloadCache {
     try {
       return retries.run(work);
     } catch (IOException e) {
-      throw new InvalidInputException(
-          url.toString(),
-          HttpErrors.HERE.of(e),
-          "Check the URL and this machine's network (https_proxy, no_proxy), or download the archive and set its path.");
+      throw failure(url, e);
     }
+  }
+
+  private static InvalidInputException failure(ArchiveUrl url, IOException e) {
+    return new InvalidInputException(
+        url.toString(),
+        HttpErrors.HERE.of(e),
+        "Check the URL and this machine's network (https_proxy, no_proxy), or download the archive and set its path.");
   }
 
   private String kept(ArchiveUrl url, ExpectedDigest.Kind kind) throws IOException {
@@ -137,13 +148,8 @@ final class DownloadCache {
 
   private void load(ArchiveUrl url, ExpectedDigest digest, Path file) throws IOException {
     Path part = file.resolveSibling("part");
-    String seen =
-        new ResumableDownload(requests, url, part, digest.kind().algorithm(), downloadListener)
-            .run();
-    if (!seen.equals(digest.hex())) {
-      Files.deleteIfExists(part);
-      throw DigestVerifier.mismatch(url.toString(), digest, seen);
-    }
+    new ResumableDownload(requests, url, part, digest.kind().algorithm(), downloadListener)
+        .run(digest.hex());
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -75,6 +75,8 @@ final class RunState {
       begin(row(e.host()), e.what());
     } else if (event instanceof Event.TimeSpent e && e.host() != null) {
       end(row(e.host()), e.activity());
+    } else if (event instanceof Event.TimeSpent e && e.kind() == Event.TimeSpent.Kind.TRANSFER) {
+      rows.remove(DownloadProgress.HERE);
     } else if (event instanceof Event.GateWaiting e) {
       OpenGate gate = OpenGate.of(e.host(), e.component(), e.gate());
       rows.values().stream().filter(gate::is).forEach(row -> row.doing = "");

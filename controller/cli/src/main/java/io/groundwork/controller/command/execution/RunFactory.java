@@ -1,6 +1,5 @@
 package io.groundwork.controller.command.execution;
 
-import io.groundwork.agent.download.DownloadListener;
 import io.groundwork.controller.archive.HostArchives;
 import io.groundwork.controller.archive.InventoryArchives;
 import io.groundwork.controller.archive.InventoryArchives.UnusableArchivesException;
@@ -13,6 +12,7 @@ import io.groundwork.controller.engine.PlaybookReader;
 import io.groundwork.controller.engine.PlaybookReader.PlaybookException;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.Ticker;
+import io.groundwork.controller.report.DownloadProgress;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent;
 import io.groundwork.controller.report.EventSink;
@@ -149,7 +149,10 @@ final class RunFactory {
     ReportedArchives(Path inventory, Report report) {
       Path directory = inventory.toAbsolutePath().resolveSibling("");
       this.archives =
-          new InventoryArchives(directory, LocalDirectories.cache(), new DownloadProgress(report));
+          new InventoryArchives(
+              directory,
+              LocalDirectories.cache(),
+              new DownloadProgress(report, RunFactory::notice));
       this.report = report;
     }
 
@@ -209,34 +212,6 @@ final class RunFactory {
       InputStream in = open(digest);
       ArchiveFile archive = known.get(digest);
       return archive == null ? in : new UploadProgress(in, report, host, archive);
-    }
-
-    /** Reports the progress of downloads: each whole percent once, and the duration at the end. */
-    private static final class DownloadProgress implements DownloadListener {
-      private final EventSink events;
-      private final Map<String, Long> told = new ConcurrentHashMap<>();
-      private final Map<String, Long> began = new ConcurrentHashMap<>();
-
-      DownloadProgress(EventSink events) {
-        this.events = events;
-      }
-
-      @Override
-      public void onProgress(String name, long got, long of) {
-        long since = began.computeIfAbsent(name, first -> System.nanoTime());
-        long step = of > 0 ? got * 100 / of : got >> 20;
-        Long before = told.put(name, step);
-        if (before == null || before != step) {
-          String progress = of > 0 ? step + " %" : step + " MiB";
-          events.add(new Event.Progress("this machine", "downloading " + name + ": " + progress));
-        }
-        if (of > 0 && got == of) {
-          long millis = (System.nanoTime() - since) / 1_000_000;
-          events.add(
-              new Event.TimeSpent(
-                  null, Event.TimeSpent.Kind.TRANSFER, "", "download of " + name, got, millis));
-        }
-      }
     }
 
     /**
