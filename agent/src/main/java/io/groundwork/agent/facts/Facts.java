@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param clockMillis the clock of the node when the facts were gathered, in milliseconds since the
  *     epoch
  * @param former the members of clusters that are taken over from another installation, or have been
+ * @param unreadable requested paths that {@code files} lacks although they may exist, sorted. Only
+ *     runs that show or stop services get facts with any
  */
 public record Facts(
     String hostname,
@@ -46,7 +48,8 @@ public record Facts(
     Traits traits,
     Map<String, FileFact> files,
     long clockMillis,
-    @Json(omitted = true) List<FormerMember> former) {
+    @Json(omitted = true) List<FormerMember> former,
+    @Json(omitted = true) List<UnreadablePath> unreadable) {
 
   /**
    * Among the requested paths, requests the free inodes of the mounts. Counting them starts a
@@ -91,6 +94,7 @@ public record Facts(
         traits,
         files,
         clockMillis,
+        List.of(),
         List.of());
   }
 
@@ -137,7 +141,13 @@ public record Facts(
         traits,
         paths,
         clockMillis,
-        members);
+        members,
+        unreadable);
+  }
+
+  /** Checks whether a directory, or something that was requested in it, cannot be read. */
+  public boolean isUnreadable(String directory) {
+    return unreadable.stream().anyMatch(each -> each.isIn(directory));
   }
 
   /** Returns what the block devices hold. {@link #DISK_CONTENTS} must have been requested. */

@@ -45,6 +45,8 @@ public final class FactsCollector {
     }
     SystemdVersion systemd = new SystemdVersion(procFiles, commands);
     List<Facts.Listener> listeners = listeners();
+    PathEvidence.Paths found =
+        new PathEvidence(procFiles.resolve("/"), view, commands).of(paths, TimedReads.LIMIT);
     return new Facts(
         procFiles.text("/proc/sys/kernel/hostname"),
         procFiles.text("/etc/machine-id"),
@@ -58,12 +60,14 @@ public final class FactsCollector {
         mounts.all(),
         listeners,
         new TraitsCollector(procFiles).collect(),
-        new PathEvidence(procFiles.resolve("/"), view, commands).of(paths),
-        System.currentTimeMillis());
+        found.existing(),
+        System.currentTimeMillis(),
+        List.of(),
+        found.unreadable());
   }
 
   /** Returns the mounted file systems, with their free inodes. */
-  public List<Facts.Mount> mounts() {
+  public List<Facts.Mount> mounts() throws IOException {
     Mounts mounts = new Mounts(procFiles, commands);
     mounts.countInodes();
     return mounts.all();

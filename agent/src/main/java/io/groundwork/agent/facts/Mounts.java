@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 
 /**
  * Reads the mounted file systems that are relevant for space. Network file systems are listed
@@ -19,6 +20,7 @@ import java.util.Set;
  */
 final class Mounts {
   private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final String SIZE_OF = "size of ";
   private static final Set<String> LOCAL =
       Set.of(
           "ext2",
@@ -107,19 +109,31 @@ final class Mounts {
     }
   }
 
-  List<Facts.Mount> all() {
+  List<Facts.Mount> all() throws IOException {
+    Map<String, Callable<Facts.Mount>> reads = new LinkedHashMap<>();
+    fields.forEach(
+        (path, words) -> reads.put(SIZE_OF + path, () -> mount(path, words, local.indexOf(path))));
+    TimedReads<Facts.Mount> results = new TimedReads<>(reads, TimedReads.LIMIT);
     List<Facts.Mount> mounts = new ArrayList<>();
-    fields.forEach((path, words) -> mounts.add(mount(path, words)));
+    for (var each : fields.entrySet()) {
+      mounts.add(
+          results
+              .result(SIZE_OF + each.getKey())
+              .orElseGet(() -> mount(each.getKey(), each.getValue(), -1)));
+    }
     return mounts;
   }
 
-  private Facts.Mount mount(String path, List<String> words) {
+  /**
+   * @param index among the local file systems; -1 leaves the sizes unknown
+   */
+  private Facts.Mount mount(String path, List<String> words, int index) {
     int dash = words.indexOf("-");
     Set<String> options = new LinkedHashSet<>(List.of(words.get(5).split(",", -1)));
     if (words.size() > dash + 3) {
       options.addAll(List.of(words.get(dash + 3).split(",", -1)));
     }
-    int index = local.indexOf(path);
+
     File file = procFiles.resolve(path).toFile();
     boolean asked = index >= 0;
     return new Facts.Mount(

@@ -9,15 +9,16 @@ import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files and directories that components requested. */
@@ -35,7 +36,8 @@ final class PathEvidence {
   private final CommandRunner commands;
 
   /** By path; null if it is no file. Each is read once, however many words are requested. */
-  private final Map<String, @Nullable FileLines> readFiles = new HashMap<>();
+  private final Map<String, @Nullable FileLines> readFiles =
+      Collections.synchronizedMap(new HashMap<>());
 
   PathEvidence(Path root, NodeView view, CommandRunner commands) {
     this.root = root;
@@ -43,20 +45,52 @@ final class PathEvidence {
     this.commands = commands;
   }
 
-  Map<String, Facts.FileFact> of(List<String> paths) throws IOException {
+  /** The requested paths that exist, and those of which that is unknown. */
+  record Paths(Map<String, Facts.FileFact> existing, List<UnreadablePath> unreadable) {}
+
+  /**
+   * @param limit after which a file system counts as hanging
+   */
+  Paths of(List<String> requests, Duration limit) throws IOException {
     Map<String, Facts.FileFact> facts = new TreeMap<>();
-    for (String requestedPath : paths) {
-      try {
-        read(requestedPath, facts);
-      } catch (DirectoryIteratorException e) {
-        throw e.getCause();
-      } catch (IOException e) {
-        // An error in the middle of a file, as from a failed disk, does not name the file.
-        throw e instanceof FileSystemException
-            ? e
-            : new IOException(requestedPath.split(LINES, 2)[0] + ": " + e.getMessage(), e);
+    Map<String, Callable<Map<String, Facts.FileFact>>> reads = new LinkedHashMap<>();
+    for (String request : requests) {
+      if (request.contains("/") && !request.endsWith(Facts.FileFact.VERSION)) {
+        reads.put(request, () -> readPath(request));
+      } else {
+        // Programs have their own time limits.
+        read(request, facts);
       }
     }
+    TimedReads<Map<String, Facts.FileFact>> results = new TimedReads<>(reads, limit);
+    Map<String, UnreadablePath> unreadable = new TreeMap<>();
+    for (String request : reads.keySet()) {
+      try {
+        results
+            .result(request)
+            .ifPresentOrElse(
+                facts::putAll,
+                () ->
+                    unreadable.put(
+                        pathOf(request), UnreadablePath.hanging(pathOf(request), limit)));
+      } catch (IOException e) {
+        unreadable.put(pathOf(request), UnreadablePath.of(pathOf(request), e));
+      }
+    }
+    return new Paths(facts, List.copyOf(unreadable.values()));
+  }
+
+  private static String pathOf(String request) {
+    return request.substring(request.indexOf('/')).split(LINES, 2)[0];
+  }
+
+  private Map<String, Facts.FileFact> readPath(String request) throws IOException {
+    if (DataEvidence.isRequest(request) || ReadAccess.isRequest(request)) {
+      // Their answers take an error for a missing file. The dot follows a link.
+      var unused = view.stat(pathOf(request) + "/.");
+    }
+    Map<String, Facts.FileFact> facts = new HashMap<>();
+    read(request, facts);
     return facts;
   }
 

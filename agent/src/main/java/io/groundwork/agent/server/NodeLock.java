@@ -1,11 +1,14 @@
 package io.groundwork.agent.server;
 
+import io.groundwork.agent.engine.ErrorMessages;
+import io.groundwork.agent.wire.Reply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -14,6 +17,8 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,38 +36,71 @@ final class NodeLock {
   private static final int SHOWN = 500;
 
   private final Path path;
-  private @Nullable FileLock held;
+  private final Path spare;
+  private final List<FileChannel> held = new ArrayList<>();
+  private @Nullable String whyUnwritable;
 
-  NodeLock(Path path) {
+  /**
+   * @param spare the file in memory that is locked if the disk cannot be written
+   */
+  NodeLock(Path path, Path spare) {
     this.path = path;
+    this.spare = spare;
   }
 
-  /** Acquires the lock. Returns an empty text on success, otherwise the holder. */
-  synchronized String acquire(String who) throws IOException {
-    if (held != null) {
-      return "";
+  /** Acquires the lock, or names its holder. */
+  synchronized Reply.Locked acquire(String who) throws IOException {
+    if (!held.isEmpty()) {
+      return new Reply.Locked("", whyUnwritable);
     }
-    FileChannel channel = open();
-    FileLock lock = acquireWithTimeout(channel);
-    if (lock == null) {
+    FileChannel own;
+    whyUnwritable = null;
+    try {
+      own = open(path);
+    } catch (FileSystemException e) {
+      whyUnwritable = ErrorMessages.describe(e);
+      // A shared lock needs no writing. It excludes the runs from before the disk failed, and from
+      // after its repair.
+      if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+        FileChannel readOnly = FileChannel.open(path);
+        if (acquireWithTimeout(readOnly, true) == null) {
+          return refuse(readOnly);
+        }
+        held.add(readOnly);
+      }
+      own = open(spare);
+    }
+    if (acquireWithTimeout(own, false) == null) {
+      return refuse(own);
+    }
+    held.add(own);
+    try {
+      write(own, who);
+    } catch (IOException e) {
+      // The lock holds without the name, for which a full disk has no room.
+      System.err.println("the holder of the lock could not be recorded: " + e);
+    }
+    return new Reply.Locked("", whyUnwritable);
+  }
+
+  private Reply.Locked refuse(FileChannel channel) throws IOException {
+    try (channel) {
+      release();
       String holder = read(channel);
-      channel.close();
-      return holder.isEmpty() ? "another run, which has not recorded its name yet" : holder;
+      return new Reply.Locked(
+          holder.isEmpty() ? "another run, which has not recorded its name yet" : holder,
+          whyUnwritable);
     }
-    held = lock;
-    write(channel, who);
-    return "";
   }
 
   /** Releases the lock before the process ends. */
   synchronized void release() throws IOException {
-    if (held != null) {
-      held.channel().close();
-      held = null;
+    while (!held.isEmpty()) {
+      held.remove(0).close();
     }
   }
 
-  private FileChannel open() throws IOException {
+  private static FileChannel open(Path path) throws IOException {
     Files.createDirectories(path.toAbsolutePath().getParent());
     FileAttribute<?> mine =
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -76,10 +114,11 @@ final class NodeLock {
         mine);
   }
 
-  private static @Nullable FileLock acquireWithTimeout(FileChannel channel) throws IOException {
+  private static @Nullable FileLock acquireWithTimeout(FileChannel channel, boolean isShared)
+      throws IOException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
     while (true) {
-      FileLock lock = attempt(channel);
+      FileLock lock = attempt(channel, isShared);
       if (lock != null || System.nanoTime() > deadline) {
         return lock;
       }
@@ -92,9 +131,10 @@ final class NodeLock {
     }
   }
 
-  private static @Nullable FileLock attempt(FileChannel channel) throws IOException {
+  private static @Nullable FileLock attempt(FileChannel channel, boolean isShared)
+      throws IOException {
     try {
-      return channel.tryLock();
+      return channel.tryLock(0, Long.MAX_VALUE, isShared);
     } catch (OverlappingFileLockException e) {
       return null; // held by this process through another channel
     }

@@ -75,7 +75,7 @@ final class RequestHandler {
       return new Reply.CollectedFacts(machine.facts(collectFacts.paths()));
     }
     if (request instanceof Request.Lock asked) {
-      return new Reply.Locked(lock.acquire(asked.who()));
+      return lock.acquire(asked.who());
     }
     if (request instanceof Request.Diagnose diagnose) {
       return new Reply.Diagnosed(machine.diagnose(diagnose.diagnosisRequest()));

@@ -13,6 +13,7 @@ import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
@@ -54,7 +55,7 @@ public final class Server {
     this.downloader = new HostDownloader(agentDirectory.path());
     this.incomingArchives = new IncomingArchives(writer, downloader);
     this.queryHandler = new QueryHandler(agentDirectory.probe(), downloader);
-    this.lock = new NodeLock(agentDirectory.lock());
+    this.lock = new NodeLock(agentDirectory.lock(), Path.of("/run/groundwork.lock"));
     this.runHistory = new RunHistory(agentDirectory.runs());
     this.requestHandler =
         new RequestHandler(machine, incomingArchives, lock, queryHandler, runHistory);

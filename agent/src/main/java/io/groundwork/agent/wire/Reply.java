@@ -8,6 +8,7 @@ import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A message of the agent to the controller. */
 public sealed interface Reply {
@@ -29,8 +30,9 @@ public sealed interface Reply {
    * The result of {@link Request.Lock}.
    *
    * @param holder the present holder; empty if the lock was acquired
+   * @param whyUnwritable why the node cannot write its records; null if it can
    */
-  record Locked(String holder) implements Reply {}
+  record Locked(String holder, @Nullable String whyUnwritable) implements Reply {}
 
   /**
    * The runs that changed this node, oldest first.

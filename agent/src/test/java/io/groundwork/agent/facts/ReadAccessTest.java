@@ -40,7 +40,10 @@ class ReadAccessTest {
 
     Map<String, Facts.FileFact> facts =
         new PathEvidence(root, new LiveView(root, new SystemCommands()), new SystemCommands())
-            .of(List.of(request, ReadAccess.evidence("no-such-service", "/ssl/missing")));
+            .of(
+                List.of(request, ReadAccess.evidence("no-such-service", "/ssl/missing")),
+                TimedReads.LIMIT)
+            .existing();
 
     assertThat(facts).containsOnlyKeys(request);
     assertThat(facts.get(request).content()).isEqualTo(answer);
@@ -60,7 +63,8 @@ class ReadAccessTest {
 
     Map<String, Facts.FileFact> facts =
         new PathEvidence(root, new LiveView(root, new SystemCommands()), new SystemCommands())
-            .of(List.of(request));
+            .of(List.of(request), TimedReads.LIMIT)
+            .existing();
 
     assertThat(facts.get(request).content()).isEqualTo(answer);
   }

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.GateRunner;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -84,7 +86,7 @@ public final class StopCommand extends HostCommand {
   public void run(RunContext context) {
     PodNote.add(context);
     PlanContext planContext =
-        new Preflight(context).preparePlanContext(dryRun ? Access.VERIFY : Access.CHANGE);
+        new Preflight(context).preparePlanContext(dryRun ? Access.STATUS : Access.STOP);
     ChangeReview review = new ChangeReview(context, ChangingCommand.STOP);
     ClusterPlan plan = review.require(planContext, hosts -> plan(context, hosts)).plan();
     ClusterServices services = new ClusterServices(context, planContext);
@@ -101,7 +103,8 @@ public final class StopCommand extends HostCommand {
       review.confirm(consentAtTerminal(yes));
     }
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
-    parts.forEach(part -> stop(context, services, part));
+    Set<String> failedDisks = new HostDisks(context, planContext).failed();
+    parts.forEach(part -> stop(context, services, part, failedDisks));
     if (!dryRun) {
       planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     }
@@ -166,7 +169,8 @@ public final class StopCommand extends HostCommand {
     }
   }
 
-  private void stop(RunContext context, ClusterServices services, ComponentToStop part) {
+  private void stop(
+      RunContext context, ClusterServices services, ComponentToStop part, Set<String> failedDisks) {
     if (part.stopping().isEmpty()) {
       return;
     }
@@ -185,19 +189,27 @@ public final class StopCommand extends HostCommand {
       return;
     }
     // A client of Kafka has no data of its own, and ends with an error if it cannot connect.
-    boolean mayFail = services.component(part.phase()) instanceof KafkaClientComponent;
-    services.stop(part.phase().component(), first, mayFail);
-    services.stop(part.phase().component(), last, mayFail);
-    if (mayFail) {
-      order.forEach(host -> warnIfFailed(context, host, part.phase().component() + ".service"));
+    boolean isClient = services.component(part.phase()) instanceof KafkaClientComponent;
+    Predicate<String> mayFail = host -> isClient || failedDisks.contains(host);
+    String component = part.phase().component();
+    for (List<String> hosts : List.of(first, last)) {
+      services.stop(component, hosts.stream().filter(mayFail).toList(), true);
+      services.stop(component, hosts.stream().filter(mayFail.negate()).toList(), false);
     }
+    String effect =
+        isClient
+            ? "without its last offsets, it repeats some messages after its start"
+            : "a disk of the host is full or has failed; the service recovers its logs at its next start";
+    order.stream()
+        .filter(mayFail)
+        .forEach(host -> warnIfFailed(context, host, component + ".service", effect));
     // A member that was down before cannot be asked about the others either.
     services.awaitStopped(
         part.phase(),
         part.stopsEverywhere() ? part.phase().resourcesByHost().keySet() : part.stopping());
   }
 
-  private static void warnIfFailed(RunContext context, String host, String unit) {
+  private static void warnIfFailed(RunContext context, String host, String unit, String effect) {
     var state = context.sessionPool().ask(host, new NodeQuery.UnitWork(unit, SYSTEMD_MILLIS));
     if (state.mapOrElse(seen -> seen.active().equals("failed"), true)) {
       context.report(
@@ -208,7 +220,7 @@ public final class StopCommand extends HostCommand {
                   + (state.isAnswered()
                       ? " did not stop cleanly"
                       : " has stopped, but its result is unknown: " + state.why()),
-              "without its last offsets, it repeats some messages after its start",
+              effect,
               "For the cause, run on the host: journalctl -u " + unit));
     }
   }

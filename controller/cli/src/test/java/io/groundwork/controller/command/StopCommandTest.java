@@ -2,16 +2,21 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +78,48 @@ class StopCommandTest {
         .extracting(Event.Finding::seen)
         .containsExactly("kafka-connect.service did not stop cleanly");
     assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void servicesStopOnHostsWithADeadDataDiskAndAReadOnlySystemDisk() {
+    RunScenario scenario = running(PlanContextBuilder.kafka4().remove("/hosts/node2/kafka/id"));
+    ClusterRecord record =
+        new ClusterRecord(
+            PlanContextBuilder.kafka4().inventory().cluster(),
+            "",
+            Map.of("kafka.id", List.of("1")));
+    scenario
+        .nodes
+        .get("node2")
+        .facts
+        .unreadable("/var/lib/kafka", UnreadablePath.Cause.DEAD, "Input/output error")
+        .file(ClusterRecord.EVIDENCE, record.file().content());
+    scenario.nodes.get("node3").whyUnwritable = Optional.of("Read-only file system");
+    scenario.run(new StopCommand());
+
+    assertThat(scenario.journal.of("apply resting kafka.service")).hasSize(3);
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(each -> each.host() + " " + each.check())
+        .containsOnly("node2 unclean-stop");
+    assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void otherChangesLeaveHostsWithFailedDisksOut() {
+    RunScenario scenario = running(PlanContextBuilder.kafka4());
+    scenario
+        .nodes
+        .get("node2")
+        .facts
+        .unreadable("/var/lib/kafka", UnreadablePath.Cause.HANGING, "no answer");
+    scenario.nodes.get("node3").whyUnwritable = Optional.of("Read-only file system");
+    scenario.run(
+        context ->
+            assertThat(new Preflight(context).connect(Preflight.Access.CHANGE).facts())
+                .containsOnlyKeys("node1"));
+
+    assertThat(scenario.events(Event.Failed.class))
+        .extracting(Event.Failed::what)
+        .containsExactlyInAnyOrder("a file system hangs", "the system disk cannot be written");
   }
 }

@@ -161,8 +161,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
 
   /** Checks whether the run lacks a host because of its disk, and not of its connection. */
   public boolean hasDeadDisk(String host) {
-    SessionException cause = lost.get(host);
-    return cause != null && cause.what().equals(SessionException.DISK_ERRORS);
+    return lost.get(host) instanceof SessionException.DiskException;
   }
 
   /** Closes the session of a host that reboots. {@link Preflight#reconnect} adds the next one. */

@@ -28,7 +28,13 @@ public enum Runbook {
       return line.text().startsWith("the source cannot be read") ? SITE : null;
     }
     return switch (line.component() + ": " + line.subject()) {
-      case "kafka: log-dir-offline", "disks: data disk", "disks: data-gone" -> DISK;
+      case "kafka: log-dir-offline",
+          "disks: data disk",
+          "disks: data-gone",
+          "disks: dead disk",
+          "disks: hanging disk",
+          "disks: system disk" ->
+          DISK;
       case "kafka-controller: one active controller" -> QUORUM;
       case "kafka: not asked" -> line.text().startsWith("kafka-controller ") ? QUORUM : null;
       case "security: certificate", "security: clients-certificate", "security: authority" ->

@@ -7,7 +7,6 @@ import io.groundwork.agent.wire.ProtocolException;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
-import io.groundwork.controller.report.Runbook;
 import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import java.io.IOException;
 import java.util.Map;
@@ -123,13 +122,7 @@ final class AgentConnection implements AutoCloseable {
     if (reply instanceof Reply.Failed failed) {
       String why = failed.why();
       if (why.contains("Input/output error")) {
-        throw new SessionException(
-            host,
-            SessionException.DISK_ERRORS,
-            why,
-            "Check the disk with dmesg on the host. For a broker's log directory, follow "
-                + Runbook.DISK.page()
-                + ".");
+        throw new SessionException.DiskException(host, SessionException.DISK_ERRORS, why);
       }
       throw new SessionException(
           host, "the agent failed", why, "Fix the cause, then run the command again.");

@@ -18,6 +18,7 @@ import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,7 @@ public final class AgentSession implements Session {
   }
 
   @Override
-  public Facts gatherFacts(List<String> evidence) {
+  public Facts gatherReadableFacts(List<String> evidence) {
     Reply.CollectedFacts collectedFacts =
         agentRequests.send(
             new Request.CollectFacts(evidence),
@@ -133,13 +134,14 @@ public final class AgentSession implements Session {
   }
 
   @Override
-  public void lock(String who) {
+  public Optional<String> lock(String who) {
     Reply.Locked locked =
         agentRequests.send(
             new Request.Lock(who), Reply.Locked.class, LOCK_MILLIS, "acquiring the lock");
     if (!locked.holder().isEmpty()) {
       throw new LockHeldException(host, locked.holder());
     }
+    return Optional.ofNullable(locked.whyUnwritable());
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,16 +27,31 @@ public interface Session extends AutoCloseable {
   /** Returns the host's name in the inventory. */
   String host();
 
-  /** Gathers the facts of the node, including those about the given paths. */
-  Facts gatherFacts(List<String> evidence);
+  /**
+   * Gathers the facts of the node, including those about the given paths.
+   *
+   * @throws SessionException.DiskException if one cannot be read, so that it is never taken for
+   *     absent
+   */
+  default Facts gatherFacts(List<String> evidence) {
+    Facts facts = gatherReadableFacts(evidence);
+    if (!facts.unreadable().isEmpty()) {
+      throw new SessionException.DiskException(host(), facts.unreadable().get(0));
+    }
+    return facts;
+  }
+
+  /** Gathers facts that may lack paths. The caller must heed {@link Facts#unreadable}. */
+  Facts gatherReadableFacts(List<String> evidence);
 
   /**
    * Takes the lock of the node. The agent holds it until it ends.
    *
    * @param who the run and its operator, shown to others who find the host locked
+   * @return why the node cannot write its records; empty if it can
    * @throws LockHeldException if another run holds it
    */
-  void lock(String who);
+  Optional<String> lock(String who);
 
   /** Sends the node a description of this run. The node stores it with the first change. */
   void announceRun(RunNote run);

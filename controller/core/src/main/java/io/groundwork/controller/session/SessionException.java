@@ -1,8 +1,10 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
+import io.groundwork.controller.report.Runbook;
 
 /** Thrown if a host cannot be connected, or its connection is lost. */
 public class SessionException extends FailureException {
@@ -46,6 +48,31 @@ public class SessionException extends FailureException {
 
     public NoAnswerException(String host, String what, String why, String nextStep) {
       super(host, what, why, nextStep);
+    }
+  }
+
+  /** Thrown if a host answers, but one of its file systems does not work. */
+  public static class DiskException extends SessionException {
+    public static final String NEXT_STEP =
+        "Check the disk or the mount with dmesg and findmnt on the host, and follow "
+            + Runbook.DISK.page()
+            + ".";
+
+    private static final long serialVersionUID = 1L;
+
+    public DiskException(String host, String what, String why) {
+      super(host, what, why, NEXT_STEP);
+    }
+
+    public DiskException(String host, UnreadablePath path) {
+      this(
+          host,
+          switch (path.cause()) {
+            case DEAD -> DISK_ERRORS;
+            case HANGING -> "a file system hangs";
+            case OTHER -> "a path cannot be read";
+          },
+          path.why());
     }
   }
 

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -54,6 +55,7 @@ public final class FakeSession implements Session {
   String lossOnObserve = "";
   public String unreachable = "";
   public String diskError = "";
+  public Optional<String> whyUnwritable = Optional.empty();
   public String lockedBy = "";
   public int lockRefusals = Integer.MAX_VALUE;
   String connectionError = "";
@@ -100,9 +102,9 @@ public final class FakeSession implements Session {
   }
 
   @Override
-  public Facts gatherFacts(List<String> evidence) {
+  public Facts gatherReadableFacts(List<String> evidence) {
     if (!diskError.isEmpty()) {
-      throw new SessionException(name, SessionException.DISK_ERRORS, diskError, "Check the disk.");
+      throw new SessionException.DiskException(name, SessionException.DISK_ERRORS, diskError);
     }
     if (evidence.contains(Facts.DISK_CONTENTS)) {
       facts.file(Facts.DISK_CONTENTS, diskContents);
@@ -111,11 +113,12 @@ public final class FakeSession implements Session {
   }
 
   @Override
-  public void lock(String who) {
+  public Optional<String> lock(String who) {
     if (!lockedBy.isEmpty() && lockRefusals-- > 0) {
       throw new LockHeldException(name, lockedBy);
     }
     journal.add(name + " lock");
+    return whyUnwritable;
   }
 
   @Override

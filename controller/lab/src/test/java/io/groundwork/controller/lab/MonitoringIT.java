@@ -249,8 +249,8 @@ class MonitoringIT {
             standby.awaitFiring("KafkaDiskFailed: node5 has lost 2");
             // XFS shuts down at the next write of its journal.
             lab.asRoot("node5", "while touch /xfs/probe; do sync -f /xfs || sleep 1; done");
-            assertThat(sites.run(4, sites.standby, "status"))
-                .contains("a disk returns errors", "docs/runbook-disk.md");
+            assertThat(sites.run(3, sites.standby, "status"))
+                .contains("node5 dead disk", "docs/runbook-disk.md");
           },
           () -> {
             sites.standby.set("/hosts/node5/kafka/log_dirs", "[/var/lib/kafka]");

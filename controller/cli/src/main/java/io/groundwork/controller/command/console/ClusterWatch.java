@@ -131,7 +131,7 @@ final class ClusterWatch implements AutoCloseable {
   private void look(RunContext context, List<Event.Failed> failures) {
     PlanContext planContext =
         StatusReader.withoutArchives(
-            context.runInputs(), new Preflight(context).connect(Access.READ));
+            context.runInputs(), new Preflight(context).connect(Access.WATCH));
     StatusReader reader = new StatusReader(context, planContext);
     CompletableFuture<MachineReading> reading =
         context

@@ -9,6 +9,7 @@ import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts what {@code install} would change now. */
@@ -19,6 +20,15 @@ final class PlannedDrift {
   private PlannedDrift() {}
 
   static List<StatusLine> lines(RunContext context, PlanContext planContext) {
+    List<String> unread =
+        planContext.facts().entrySet().stream()
+            .filter(host -> !host.getValue().unreadable().isEmpty())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!unread.isEmpty()) {
+      String text = "unknown while paths cannot be read on " + String.join(", ", unread);
+      return List.of(new StatusLine(NAME, null, "would change", Level.WARNING, text));
+    }
     ClusterPlan plan = new PendingStages(context, planContext).planWithPreview();
     List<StatusLine> lines = new ArrayList<>();
     new TreeMap<>(plan.itemsByHost())

@@ -36,8 +36,8 @@ public final class StatusOperation implements Operation {
     Preflight preflight = new Preflight(context);
     PlanContext reached =
         plans
-            ? preflight.prepareReadOnlyPlanContext(Access.VERIFY)
-            : preflight.connect(Access.VERIFY);
+            ? preflight.prepareReadOnlyPlanContext(Access.STATUS)
+            : preflight.connect(Access.STATUS);
     if (reached.facts().isEmpty()) {
       return;
     }

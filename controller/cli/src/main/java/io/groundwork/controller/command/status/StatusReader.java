@@ -14,6 +14,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.report.Event.Finding;
@@ -90,6 +91,7 @@ public final class StatusReader {
     }
     lines.addAll(UnreachableHosts.lines(away, cluster, runLogs));
     lines.addAll(services.lines());
+    lines.addAll(new HostDisks(context, planContext).unreadable());
     return lines;
   }
 
@@ -117,6 +119,9 @@ public final class StatusReader {
     var reports =
         executor.start(() -> ServiceReports.lines(context, planContext, services, lost::spares));
     var disks = executor.start(() -> DataDiskUsage.measure(context, planContext));
+    var systemDisks =
+        executor.start(
+            () -> new HostDisks(context, planContext).systemDisks(HostExecutor.join(disks)));
     List<StatusLine> lines = new ArrayList<>(lost.lines());
     new PendingStages(context, planContext)
         .outlooks()
@@ -132,6 +137,7 @@ public final class StatusReader {
       lines.add(new StatusLine("disks", gone.host(), gone.check(), gone.level(), text));
     }
     lines.addAll(diskLines(HostExecutor.join(disks)));
+    lines.addAll(HostExecutor.join(systemDisks));
     lines.addAll(expiries(context, planContext));
     return new ClusterAnswers(
         lines,

@@ -3,8 +3,11 @@ package io.groundwork.controller.command.status;
 import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.UnreadablePath;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.FakeAnswers;
@@ -12,6 +15,7 @@ import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.history.RunLogs;
+import io.groundwork.controller.session.SessionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(20)
@@ -151,6 +157,54 @@ class StatusCommandTest {
         .containsExactly(
             "dead disk: the host answers, but its services were not checked, and may still run");
     assertThat(scenario.exit()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEAD, dead disk", "HANGING, hanging disk", "OTHER, unreadable"})
+  void anUnreadablePathIsNamedOnceAndItsHostIsStillChecked(
+      UnreadablePath.Cause cause, String subject) {
+    scenario
+        .nodes
+        .get("a")
+        .facts
+        .listener(1, "keeper.service")
+        .unreadable("/data", cause, "failed")
+        .unreadable("/data/id", cause, "failed");
+
+    assertThat(status())
+        .extracting(line -> line.subject() + ": " + line.text())
+        .containsExactly(
+            "members: 1 of 1 running",
+            "quorum: one",
+            subject + ": /data: failed. " + SessionException.DiskException.NEXT_STEP);
+    assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @Test
+  void unreadableRecordsAreNotTakenForThoseOfANewHost() {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    scenario
+        .host("b", "keeper")
+        .facts
+        .unreadable(ClusterRecord.PATH, UnreadablePath.Cause.DEAD, "failed");
+
+    assertThat(status().toString()).contains("its services were not checked");
+    assertThat(scenario.exit()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"96, true, WARNING", "100, true, ERROR", "10, false, ERROR"})
+  void aFullOrReadOnlySystemDiskIsNamedOnce(int used, boolean isWritable, Level level) {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    scenario.nodes.get("a").disks =
+        Stream.of("/etc", "/var/log/keeper")
+            .map(path -> new Answer.Disk(path, "/", used, 100 - used, 0, 0, isWritable))
+            .toList();
+
+    assertThat(status())
+        .filteredOn(line -> line.subject().equals("system disk"))
+        .extracting(StatusLine::level)
+        .containsExactly(level);
   }
 
   private void pastRun(int hoursAgo, String cluster, String command, String hosts)

@@ -58,9 +58,8 @@ public final class DataDiskUsage {
       for (Host host : planContext.hostsWith(name)) {
         if (context.scope().changeableHosts().contains(host.name())
             && context.scope().selectedComponents().contains(name)) {
-          component
-              .requirements(planContext.inventory(), host)
-              .writtenDirectories()
+          component.requirements(planContext.inventory(), host).writtenDirectories().stream()
+              .filter(path -> !planContext.facts(host).isUnreadable(path))
               .forEach(
                   path ->
                       directories
@@ -76,7 +75,7 @@ public final class DataDiskUsage {
     return HostExecutor.awaitAll(hosts).stream().flatMap(List::stream).toList();
   }
 
-  private static List<Usage> measure(NodeQueries nodeQueries, String host, Set<String> paths) {
+  static List<Usage> measure(NodeQueries nodeQueries, String host, Set<String> paths) {
     QueryResult<Answer.Disks> disks =
         nodeQueries.ask(host, new NodeQuery.DiskUsage(List.copyOf(paths), DISK_MILLIS));
     return disks.isAnswered()

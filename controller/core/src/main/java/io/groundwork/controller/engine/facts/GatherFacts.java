@@ -2,10 +2,12 @@ package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.ReinstallQuery;
+import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Component;
@@ -31,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -135,7 +138,7 @@ final class GatherFacts {
       }
     }
     if (targets.isEmpty()) {
-      return session.gatherFacts(paths.stream().distinct().toList());
+      return read(session, paths.stream().distinct().toList());
     }
     targets.forEach(target -> paths.addAll(TakeoverChecks.evidence(target)));
     String what = "the members to take over cannot be determined";
@@ -145,7 +148,18 @@ final class GatherFacts {
             .ask(new FormerMembers.Query(targets, SEARCH_MILLIS))
             .orThrow(why -> context.refuse(host.name(), what, why, next));
     TakeoverFacts takeovers = new TakeoverFacts(found.members());
-    return takeovers.of(session.gatherFacts(takeovers.evidence(paths)));
+    return takeovers.of(read(session, takeovers.evidence(paths)));
+  }
+
+  private Facts read(Session session, List<String> paths) {
+    Facts facts = session.gatherReadableFacts(paths);
+    for (UnreadablePath each : facts.unreadable()) {
+      // Without its records, it is unknown whose machine this is, and what runs there.
+      if (!access.toleratesFailedDisks() || each.isIn(AgentDirectory.PATH)) {
+        throw new SessionException.DiskException(session.host(), each);
+      }
+    }
+    return facts;
   }
 
   private HostResult arrive(Host host) {
@@ -170,8 +184,13 @@ final class GatherFacts {
     context.sessionPool().add(session);
     if (access.takesLocks) {
       context.sessionPool().markLocked();
-      context.measure(
-          host.name(), Kind.CONNECT, "", "acquiring the lock", () -> hostLocks.take(session));
+      Optional<String> whyUnwritable =
+          context.measure(
+              host.name(), Kind.CONNECT, "", "acquiring the lock", () -> hostLocks.take(session));
+      if (whyUnwritable.isPresent() && !access.toleratesFailedDisks()) {
+        throw new SessionException.DiskException(
+            host.name(), "the system disk cannot be written", whyUnwritable.get());
+      }
       session.announceRun(historyEntry());
     }
     if (access.checksGates && probed(host)) {
@@ -231,22 +250,24 @@ final class GatherFacts {
     }
 
     /**
-     * Takes the lock of a host.
+     * Takes the lock of a host; see {@link Session#lock}.
      *
      * @throws LockHeldException if another run holds it
      */
-    void take(Session session) {
+    Optional<String> take(Session session) {
+      Optional<String> whyUnwritable;
       try {
-        session.lock(lockOwner);
+        whyUnwritable = session.lock(lockOwner);
       } catch (LockHeldException e) {
         if (!leads) {
           throw e;
         }
-        session.lock(lockOwner);
+        whyUnwritable = session.lock(lockOwner);
       }
       if (session.host().equals(first)) {
         leads = true;
       }
+      return whyUnwritable;
     }
   }
 }

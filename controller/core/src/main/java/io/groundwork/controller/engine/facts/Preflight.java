@@ -35,7 +35,13 @@ public final class Preflight {
     /** Changes hosts, and therefore takes their locks; checks gates. */
     CHANGE(true, true),
     /** Changes hosts without checking the gates of running clusters. */
-    REVERT(true, false);
+    REVERT(true, false),
+    /** Checks gates, also with hosts whose disks have failed. */
+    STATUS(false, true),
+    /** Reads again and again, also from hosts whose disks have failed. */
+    WATCH(false, false),
+    /** Stops services, also on hosts whose disks have failed. */
+    STOP(true, true);
 
     final boolean takesLocks;
     final boolean checksGates;
@@ -43,6 +49,11 @@ public final class Preflight {
     Access(boolean takesLocks, boolean checksGates) {
       this.takesLocks = takesLocks;
       this.checksGates = checksGates;
+    }
+
+    /** Checks whether the run neither writes files nor judges by the data that it finds. */
+    boolean toleratesFailedDisks() {
+      return this == STATUS || this == WATCH || this == STOP;
     }
   }
 

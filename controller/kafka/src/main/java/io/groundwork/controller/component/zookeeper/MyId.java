@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.inventory.Host;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ record MyId(
   static MyId of(Host host, Facts facts) {
     String path = path(host);
     FileFact file = facts.files().get(path);
-    Integer configured = ZooKeeper.settings(host).id();
+    Integer configured =
+        ClusterRecord.knownId(ZooKeeper.settings(host).id(), facts, ZooKeeper.NAME);
     FormerMember former = facts.pendingTakeover(ZooKeeper.UNIT);
     if (former != null && (file == null || file.type().equals("link"))) {
       // Facts do not follow links, such as Debian's into /etc. The take-over puts a file there.

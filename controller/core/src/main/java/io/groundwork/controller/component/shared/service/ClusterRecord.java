@@ -66,6 +66,22 @@ public record ClusterRecord(
         marks);
   }
 
+  /**
+   * Returns a member's id from the inventory; without one, the recorded id if the disk that has it
+   * cannot be read.
+   */
+  public static @Nullable Integer knownId(
+      @Nullable Integer configured, Facts facts, String component) {
+    ClusterRecord record = configured != null || facts.unreadable().isEmpty() ? null : of(facts);
+    return record == null
+        ? configured
+        : record.marks.getOrDefault(component + "." + ID, List.of()).stream()
+            .filter(id -> id.matches("[0-9]{1,9}"))
+            .map(Integer::valueOf)
+            .findFirst()
+            .orElse(null);
+  }
+
   /** Checks whether the host was reset, and has kept its data. */
   public boolean hasOnlyKeptData() {
     return !marks.isEmpty() && marks.keySet().stream().allMatch(key -> key.endsWith(KEPT));

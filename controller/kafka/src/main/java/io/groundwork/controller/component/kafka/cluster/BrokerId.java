@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.inventory.Host;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,8 @@ public record BrokerId(@Nullable Integer configured, Map<String, String> onDisk)
         found.put(path, MetaProperties.parse(file.content()).nodeId());
       }
     }
-    return new BrokerId(Broker.settings(host).id(), found);
+    return new BrokerId(
+        ClusterRecord.knownId(Broker.settings(host).id(), facts, Broker.NAME), found);
   }
 
   /**

@@ -1,0 +1,51 @@
+package io.groundwork.agent.facts;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A requested path that may or may not exist.
+ *
+ * @param why names the path, and the error
+ */
+public record UnreadablePath(String path, Cause cause, String why) {
+  /** What the kernel says for a failed device, a damaged file system, or a lost server. */
+  private static final List<String> DEAD =
+      List.of(
+          "Input/output error",
+          "Structure needs cleaning",
+          "Bad message",
+          "No such device",
+          "Stale file handle",
+          "Transport endpoint is not connected",
+          "Host is down",
+          "Connection timed out");
+
+  /** Why a path cannot be read. */
+  public enum Cause {
+    DEAD,
+    HANGING,
+    OTHER
+  }
+
+  static UnreadablePath of(String path, IOException error) {
+    // An error in the middle of a file, as from a failed disk, does not name the file.
+    String reason =
+        error instanceof FileSystemException ofFile ? ofFile.getReason() : error.getMessage();
+    String why = reason == null ? error.getClass().getSimpleName() : reason;
+    return new UnreadablePath(
+        path, DEAD.stream().anyMatch(why::contains) ? Cause.DEAD : Cause.OTHER, path + ": " + why);
+  }
+
+  static UnreadablePath hanging(String path, Duration limit) {
+    return new UnreadablePath(
+        path, Cause.HANGING, path + ": no answer within " + limit.toSeconds() + " s");
+  }
+
+  /** Checks whether this is the directory, or lies below it. */
+  public boolean isIn(String directory) {
+    return (path + "/").startsWith(directory + "/");
+  }
+}
