@@ -213,7 +213,7 @@ public final class CommandLineFactory {
   private static final class InheritedOptions {
     private static final Map<String, Set<String>> MEANT =
         Map.ofEntries(
-            Map.entry("init", Set.of("--inventory", "--help")),
+            Map.entry("init", Set.of("--inventory", "--ask-sudo-password", "--help")),
             Map.entry(
                 "adopt",
                 Set.of(

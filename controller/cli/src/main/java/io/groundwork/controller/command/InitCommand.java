@@ -3,11 +3,19 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.NextSteps;
+import io.groundwork.controller.command.execution.SudoPasswordPrompt;
+import io.groundwork.controller.command.init.InspectedInventory;
+import io.groundwork.controller.command.init.NamedHosts;
 import io.groundwork.controller.command.init.StarterInventory;
 import io.groundwork.controller.command.init.StarterVagrant;
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.FailureException;
+import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Terminal;
+import io.groundwork.inventory.ComponentSchema;
+import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +26,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,11 +41,14 @@ import picocli.CommandLine.ParentCommand;
       "Creates an inventory.",
       "",
       "With hosts or --vagrant, the file can be installed as it is. Without, it is a template: comments explain"
-          + " the settings, and values marked <...> are to be replaced."
+          + " the settings, and values marked <...> are to be replaced.",
+      "",
+      "With --inspect, export SSH_PASSWORD or SUDO_PASSWORD if the login needs them. Unknown host keys are shown, and added to known_hosts."
     },
     footer = {
       "",
       "Examples:",
+      "  groundwork init --inspect root@10.0.0.11-13",
       "  groundwork init root@10.0.0.11-13",
       "  groundwork init 'ops@k[01-30].example.com' --roles kafka,kafka-controller",
       "  groundwork init ops@10.0.0.21-24 --roles kubeadm",
@@ -83,6 +96,25 @@ final class InitCommand implements Callable<Integer> {
               + " Names after DIR select some of them.")
   private @Nullable Path vagrant;
 
+  @Option(
+      names = "--inspect",
+      description =
+          "Log in, and choose the JDK, data directories, heaps and the firewall's clients for these machines. It changes nothing there.")
+  private boolean inspect;
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "With --inspect: private key for the login (default: those that ssh uses).")
+  private @Nullable Path key;
+
+  @Option(
+      names = "--known-hosts",
+      paramLabel = "FILE",
+      description =
+          "With --inspect: file with the keys of the hosts (default: ~/.ssh/known_hosts).")
+  private @Nullable Path knownHosts;
+
   @Option(names = "--force", description = "Overwrite the file if it exists.")
   private boolean force;
 
@@ -93,9 +125,10 @@ final class InitCommand implements Callable<Integer> {
     try {
       text = text(file);
       write(file, text);
-    } catch (InvalidInputException e) {
-      Terminal.warn("groundwork: " + e.getMessage());
-      return ExitCodes.BAD_INPUT;
+    } catch (FailureException e) {
+      Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()))
+          .forEach(each -> Terminal.warn("groundwork: " + each.getMessage()));
+      return e.failure().exitCode();
     } catch (FileAlreadyExistsException e) {
       Terminal.warn("groundwork: " + file + " already exists; use --force to overwrite it");
       return ExitCodes.BAD_INPUT;
@@ -109,7 +142,9 @@ final class InitCommand implements Callable<Integer> {
           "Wrote " + file + ". Replace the values that are marked <...>, then run:");
       Terminal.say("  groundwork validate" + option);
     } else {
-      Terminal.sayWrapped("Wrote " + file + ". Next:");
+      option += sudo().option();
+      Terminal.sayWrapped(
+          "Wrote " + file + (inspect ? ", with the reason for each choice" : "") + ". Next:");
       NextSteps.step("check" + option, "check that the machines are suitable");
       NextSteps.step("install" + option, "install and verify");
     }
@@ -117,6 +152,15 @@ final class InitCommand implements Callable<Integer> {
   }
 
   private byte[] text(Path file) throws IOException {
+    if (inspect) {
+      return inspected(file).getBytes(StandardCharsets.UTF_8);
+    }
+    if (key != null || knownHosts != null) {
+      throw new InvalidInputException(
+          "init",
+          "--key and --known-hosts are for the login of --inspect",
+          "Add --inspect, or leave them out.");
+    }
     if (vagrant != null) {
       return new StarterVagrant(new ComponentRegistry().schemas(), roles, archives)
           .text(vagrant, hosts, file)
@@ -126,6 +170,45 @@ final class InitCommand implements Callable<Integer> {
         ? starter()
         : StarterInventory.text(new ComponentRegistry().schemas(), hosts, roles, archives)
             .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private String inspected(Path file) throws IOException {
+    if (hosts.isEmpty() || vagrant != null) {
+      throw new InvalidInputException(
+          "init --inspect",
+          "it needs hosts, and does not go with --vagrant",
+          "Name the machines: groundwork init --inspect root@10.0.0.11-13");
+    }
+    if (!force && Files.exists(file)) {
+      throw new FileAlreadyExistsException(file.toString());
+    }
+    List<ComponentSchema> schemas = new ComponentRegistry().schemas();
+    InspectedInventory inventory = new InspectedInventory(schemas, roles, archives);
+    NamedHosts named = NamedHosts.of("init", hosts, key, knownHosts);
+    Inventory logins = named.logins("init", sudo(), schemas);
+    return inventory.text(
+        named,
+        sudo(),
+        options.askSudoPassword ? SudoPasswordPrompt.ask(logins) : logins,
+        adoptCommand());
+  }
+
+  private SudoPassword sudo() {
+    return SudoPassword.of(options.askSudoPassword, System.getenv("SUDO_PASSWORD"));
+  }
+
+  private String adoptCommand() {
+    return "groundwork adopt "
+        + hosts.stream().map(Format::shellWord).collect(Collectors.joining(" "))
+        + option("--key", key)
+        + option("--known-hosts", knownHosts)
+        + option("--archives", archives.equals(Path.of(".")) ? null : archives)
+        + option("-i", options.inventory)
+        + sudo().option();
+  }
+
+  private static String option(String name, @Nullable Object value) {
+    return value == null ? "" : " " + name + " " + Format.shellWord(value.toString());
   }
 
   private void write(Path file, byte[] text) throws IOException {

@@ -18,6 +18,9 @@ ssh:
 # Archives: a path, a file: URL or an https: URL. Add the sha512 (or sha256) digest that the publisher
 # states, unless a .sha512 file is next to the archive.
 components:
+  baseline:
+    firewall: open                   # where firewalld runs, opens the ports for these hosts and for clients
+    # clients: [192.0.2.0/24]        # your applications' networks; without them, firewalld admits none
   jdk:
     archive: <path or URL of a JDK 17 tarball>
   kafka:

@@ -167,9 +167,10 @@ class CommandLineFactoryTest {
 
   @Test
   void helpShowsOnlyOptionsOfTheCommand() {
-    assertThat(run("init", "--help")).isZero();
     assertThat(run("demo", "--help")).isZero();
-    assertThat(output()).contains("--inventory", "--force").doesNotContain("--limit", "sudo");
+    assertThat(output()).doesNotContain("sudo");
+    assertThat(run("init", "--help")).isZero();
+    assertThat(output()).contains("--inventory", "--force").doesNotContain("--limit");
     assertThat(run("schema", "--limit", "node1")).isEqualTo(5);
     assertThat(errors()).contains("--limit");
   }

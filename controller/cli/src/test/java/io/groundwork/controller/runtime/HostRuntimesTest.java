@@ -118,13 +118,15 @@ class HostRuntimesTest {
                 + " glibc 2.34, and jdk (java8) is older than Java 17, and jdk (arm) is for"
                 + " aarch64");
     inventory.set("/components", error.nextStep().split("components:\n", -1)[1]);
-    assertThat(AgentComponent.runtimeJdk(host("node1")).location()).isEqualTo(Temurin.URL);
+    assertThat(AgentComponent.runtimeJdk(host("node1")).location()).isEqualTo(Temurin.X64.url());
   }
 
   @Test
   void otherProcessorsAndLibrariesGetAdviceThatFitsThem() {
     assertThat(refusal(ARM).what()).isEqualTo("unsupported CPU");
-    assertThat(refusal(ARM).nextStep()).contains("Temurin for aarch64").doesNotContain("x64");
+    assertThat(refusal(ARM).nextStep())
+        .contains(Temurin.AARCH64.url(), Temurin.AARCH64.sha256(), "jdk.archive")
+        .doesNotContain("x64");
     assertThat(refusal(platform("x86_64", "musl libc (x86_64)")).nextStep())
         .contains("based on glibc");
   }
@@ -148,10 +150,10 @@ class HostRuntimesTest {
 
     assertThat(chosen("node1", NEW)).isEqualTo("own");
     assertThat(fetched).isEmpty();
-    assertThat(folder.java17().get(0)).contains("jdk-17.0.9");
+    assertThat(folder.jdks().java17("x86_64").get(0)).contains("jdk-17.0.9");
 
     assertThat(chosen("node2", OLD)).isEqualTo("jdk-17.0.1.tar.gz");
-    assertThat(folder.java17().get(0)).contains(fitting);
+    assertThat(folder.jdks().java17("x86_64").get(0)).contains(fitting);
   }
 
   @Test
@@ -161,8 +163,8 @@ class HostRuntimesTest {
     StarterArchives folder = offerFolder();
 
     assertThat(chosen("node1", OLD)).startsWith("OpenJDK25U");
-    assertThat(fetched).doesNotContain(Temurin.URL);
-    assertThat(folder.java17()).contains("archive: " + Temurin.URL);
+    assertThat(fetched).doesNotContain(Temurin.X64.url());
+    assertThat(folder.jdks().java17("x86_64")).contains("archive: " + Temurin.X64.url());
   }
 
   @Test
@@ -172,10 +174,10 @@ class HostRuntimesTest {
     FailureException error = refusal(OLD);
     assertThat(error.why()).contains("needs glibc 2.34", "no route to the publisher");
     assertThat(error.nextStep())
-        .contains("--archives DIR", Temurin.URL)
+        .contains("--archives DIR", Temurin.X64.url())
         .doesNotContain("runtime_jdk");
 
-    String download = Temurin.URL.replaceFirst(".*/", "");
+    String download = Temurin.X64.url().replaceFirst(".*/", "");
     tarball(download, "17.0.21", "x86_64;;GLIBC_2.17");
     offerFolder();
     assertThat(chosen("node1", OLD)).isEqualTo(download);
@@ -183,7 +185,7 @@ class HostRuntimesTest {
 
   private StarterArchives offerFolder() {
     StarterArchives folder = new StarterArchives(directory);
-    offered = folder.agentJdks();
+    offered = folder.jdks().offered();
     return folder;
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,17 +63,19 @@ final class NoRuntimeError {
     if (platform.libc().toLowerCase(Locale.ROOT).contains("musl")) {
       return "Use a machine with a distribution that is based on glibc.";
     }
-    boolean isKnown = platform.arch().equals(Temurin.ARCH);
+    Optional<Temurin> build = Temurin.of(platform.arch());
     if (option != null) {
       return """
           Put the .tar.gz of a JDK that runs on the node (Java 17 or later, with 'jdk' in its name) \
           into a folder, and name the folder with %s DIR. Eclipse Temurin for %s needs only glibc 2.17: %s\
           """
-          .formatted(option, platform.arch(), isKnown ? Temurin.URL : "https://adoptium.net");
+          .formatted(
+              option, platform.arch(), build.map(Temurin::url).orElse("https://adoptium.net"));
     }
     return """
         Set components.agent.runtime_jdk to a JDK that runs on the node. Eclipse Temurin for %s \
-        (https://adoptium.net) needs only glibc 2.17. Add under components:
+        (https://adoptium.net) needs only glibc 2.17. If the inventory has jdk.archive, give it and its \
+        digest the values below instead. Otherwise add under components:
           agent:
             runtime_jdk:
               archive: %s
@@ -80,7 +83,7 @@ final class NoRuntimeError {
         """
         .formatted(
             platform.arch(),
-            isKnown ? Temurin.URL : "PATH_OR_URL_OF_THE_TAR_GZ",
-            isKnown ? Temurin.SHA256 : "ITS_DIGEST");
+            build.map(Temurin::url).orElse("PATH_OR_URL_OF_THE_TAR_GZ"),
+            build.map(Temurin::sha256).orElse("ITS_DIGEST"));
   }
 }

@@ -16,6 +16,9 @@ public class SessionException extends FailureException {
   /** What has failed if the host answers, but gets I/O errors for the files that a run reads. */
   public static final String DISK_ERRORS = "a disk returns errors";
 
+  /** What has failed if known_hosts has another key. */
+  public static final String HOST_KEY_CHANGED = "host key changed";
+
   private static final long serialVersionUID = 1L;
   private final String host;
 

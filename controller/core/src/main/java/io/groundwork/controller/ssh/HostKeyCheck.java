@@ -152,7 +152,7 @@ final class HostKeyCheck implements HostKeyVerifier {
   private SessionException changed(Entry entry, HostKey presented) {
     return new SessionException(
         sshTarget.host(),
-        "host key changed",
+        SessionException.HOST_KEY_CHANGED,
         sshTarget.endpoint()
             + " presented "
             + presented.fingerprint()

@@ -60,9 +60,10 @@ public final class VagrantProject {
     return logins.keySet().stream().filter(created::containsKey).map(created::get).toList();
   }
 
-  /** Returns the output of {@code ip address} on a running machine, one line per IPv4 address. */
-  public static String addresses(VagrantMachine machine) throws IOException {
-    String ip = "env PATH=/usr/sbin:/sbin:/usr/bin:/bin ip -o -4 address show scope global";
+  /** Returns the output of {@code uname -m} and {@code ip address} on a running machine. */
+  public static String describe(VagrantMachine machine) throws IOException {
+    String ip =
+        "uname -m; env PATH=/usr/sbin:/sbin:/usr/bin:/bin ip -o -4 address show scope global";
     String config = machine.sshConfig().toString();
     ProcessBuilder ssh =
         new ProcessBuilder(

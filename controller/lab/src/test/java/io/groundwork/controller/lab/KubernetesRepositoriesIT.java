@@ -69,7 +69,9 @@ class KubernetesRepositoriesIT {
             "--inventory=" + file)
         .expectExit(0);
     HostsYaml inventory =
-        HostsYaml.of(Files.readString(file).replace("https://", "file:///srv/")).remove("/ssh");
+        HostsYaml.of(Files.readString(file).replace("https://", "file:///srv/"))
+            .remove("/ssh")
+            .remove("/components/agent");
     for (String setting : List.of("user", "key", "known_hosts")) {
       inventory.set("/ssh/" + setting, own.get("/ssh/" + setting));
     }

@@ -5,6 +5,7 @@ import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.init.NamedHosts;
 import io.groundwork.controller.command.init.StarterArchives;
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.inventory.Inventory;
@@ -93,6 +94,6 @@ public final class AdoptCommand implements Callable<Integer> {
     } catch (InvalidInputException e) {
       return execution.refuse(e);
     }
-    return execution.run(operation, logins, operation.archives().agentJdks());
+    return execution.run(operation, logins, operation.archives().jdks().offered());
   }
 }

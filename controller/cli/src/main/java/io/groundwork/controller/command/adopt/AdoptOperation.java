@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.controller.command.init.NamedHosts;
 import io.groundwork.controller.command.init.StarterArchives;
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.adoption.AdoptionFindings;
@@ -25,11 +26,6 @@ import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import io.groundwork.inventory.read.SecretSource;
-import io.groundwork.inventory.tree.YamlText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,37 +51,7 @@ public record AdoptOperation(
    * @throws InvalidInputException if the hosts cannot stand in one inventory
    */
   public Inventory logins(List<ComponentSchema> schemas) {
-    StringBuilder text = new StringBuilder("cluster: adopt\nssh:\n");
-    named.ssh().forEach(line -> text.append("  ").append(line).append('\n'));
-    text.append(sudo.line()).append("hosts:\n");
-    for (NamedHost host : named.hosts()) {
-      text.append(
-          "  %s: {address: %s, ssh: {address: %s}, roles: []}\n"
-              .formatted(
-                  YamlText.quoted(host.name()),
-                  YamlText.quoted(Objects.requireNonNullElse(host.address(), host.name())),
-                  YamlText.quoted(host.login())));
-    }
-    LoadResult read = load(text.toString(), schemas);
-    for (Problem problem : errors(read)) {
-      throw new InvalidInputException(
-          "adopt", problem.message(), "Name each machine once, as other machines reach it.");
-    }
-    return read.inventory();
-  }
-
-  private static LoadResult load(String text, List<ComponentSchema> schemas) {
-    try {
-      Path file = Files.createTempFile("groundwork-adopt", ".yaml");
-      try {
-        return InventoryLoader.load(
-            Files.writeString(file, text), schemas, SecretSource.ofThisMachine());
-      } finally {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("no temporary file can be written", e);
-    }
+    return named.logins("adopt", sudo, schemas);
   }
 
   private static List<Problem> errors(LoadResult read) {

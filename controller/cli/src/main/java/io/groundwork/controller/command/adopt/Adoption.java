@@ -69,7 +69,7 @@ final class Adoption {
 
     InventoryDraft draft = new InventoryDraft(cluster);
     try {
-      draft.archive(HostJdk.NAME, archives.java17());
+      draft.archive(HostJdk.NAME, archives.jdks().java17(hosts.get(0).facts().arch()));
       addEnsemble(cluster, draft);
       addKafka(cluster, reports, draft);
     } catch (IOException e) {

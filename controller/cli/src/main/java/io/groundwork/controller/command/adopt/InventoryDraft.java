@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.adopt;
 
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafka.adoption.FormerCluster;
 import io.groundwork.controller.component.kafka.adoption.FormerHost;

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.adopt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.kafka.adoption.ReferencedFiles;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.report.InvalidInputException;

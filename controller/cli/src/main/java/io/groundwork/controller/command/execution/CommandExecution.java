@@ -144,7 +144,11 @@ public final class CommandExecution {
 
   private int run(
       Operation operation, Inventory read, ComponentRegistry componentRegistry, Report report) {
-    Inventory inventory = options.askSudoPassword ? SudoPasswordPrompt.ask(read, report) : read;
+    Inventory inventory = read;
+    if (options.askSudoPassword) {
+      inventory = SudoPasswordPrompt.ask(read);
+      report.mask(InventorySecrets.mask(inventory));
+    }
     RunScope scope =
         RunScope.of(
             inventory,

@@ -1,8 +1,6 @@
 package io.groundwork.controller.command.execution;
 
-import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.report.Report;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Host.Sudo;
 import io.groundwork.inventory.Inventory;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Prompts for the sudo password once, without echo. */
-final class SudoPasswordPrompt {
+public final class SudoPasswordPrompt {
   private SudoPasswordPrompt() {}
 
   /**
@@ -24,7 +22,7 @@ final class SudoPasswordPrompt {
    * @throws InvalidInputException if there is no terminal, or nothing was typed
    */
   @SuppressWarnings("SystemConsoleNull") // The launcher sets jdk.console, so it can be null.
-  static Inventory ask(Inventory inventory, Report report) {
+  public static Inventory ask(Inventory inventory) {
     Console console = System.console();
     char[] typed = console == null ? null : console.readPassword("sudo password: ");
     if (typed == null || typed.length == 0) {
@@ -33,23 +31,20 @@ final class SudoPasswordPrompt {
           console == null
               ? "there is no terminal for the password prompt"
               : "no password was entered",
-          "Set sudo: {password: \"${env:SUDO_PASSWORD}\"} in the inventory instead. For adopt, export SUDO_PASSWORD.");
+          "Set sudo: {password: \"${env:SUDO_PASSWORD}\"} in the inventory instead. For init and adopt, export SUDO_PASSWORD.");
     }
     Secret secret = new Secret(new String(typed));
     List<Secret> secrets = new ArrayList<>(inventory.secrets());
     secrets.add(secret);
     Map<String, Host> hosts = new LinkedHashMap<>();
     inventory.hosts().forEach((name, host) -> hosts.put(name, with(host, secret)));
-    Inventory asked =
-        new Inventory(
-            inventory.file(),
-            inventory.cluster(),
-            Collections.unmodifiableMap(hosts),
-            secrets,
-            inventory.programs(),
-            inventory.content());
-    report.mask(InventorySecrets.mask(asked));
-    return asked;
+    return new Inventory(
+        inventory.file(),
+        inventory.cluster(),
+        Collections.unmodifiableMap(hosts),
+        secrets,
+        inventory.programs(),
+        inventory.content());
   }
 
   private static Host with(Host host, Secret secret) {

@@ -2,12 +2,21 @@ package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.ComponentSchema;
+import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.NamedHost;
+import io.groundwork.inventory.Problem;
+import io.groundwork.inventory.read.InventoryLoader;
+import io.groundwork.inventory.read.InventoryLoader.LoadResult;
+import io.groundwork.inventory.read.SecretSource;
 import io.groundwork.inventory.tree.YamlText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +34,16 @@ public record NamedHosts(List<String> ssh, List<NamedHost> hosts) {
    */
   public static NamedHosts of(
       String command, List<String> arguments, @Nullable Path key, @Nullable Path knownHosts) {
-    StarterLogin.Login login =
-        StarterLogin.ofThisUser().of(HostArguments.parse(command, arguments));
+    StarterLogin starter = StarterLogin.ofThisUser();
+    HostArguments typed = HostArguments.parse(command, arguments);
+    StarterLogin.Login login = starter.of(typed);
     List<String> ssh = new ArrayList<>(login.settings());
+    if (starter.hasNoKeyFile()) {
+      ssh.removeIf(line -> line.startsWith("key: "));
+    }
+    if (!System.getenv().getOrDefault("SSH_PASSWORD", "").isEmpty()) {
+      ssh.add("password: \"${env:SSH_PASSWORD}\"");
+    }
     if (key != null) {
       if (!Files.isRegularFile(key)) {
         throw new InvalidInputException(
@@ -40,19 +56,63 @@ public record NamedHosts(List<String> ssh, List<NamedHost> hosts) {
       ssh.add("known_hosts: " + text(knownHosts));
     }
     ssh.add("host_keys: accept-new   # trusts new machines; strict: only known_hosts");
-    return new NamedHosts(
-        ssh,
-        login.hosts().stream()
-            .flatMap(block -> block.singles().stream())
-            .map(NamedHosts::named)
-            .toList());
+    return new NamedHosts(ssh, named(typed, login));
   }
 
-  private static NamedHost named(HostArgument host) {
-    return new NamedHost(
-        host.first(1),
-        host.address().equals(StarterLogin.UNKNOWN_ADDRESS) ? null : host.address(),
-        host.alias() == null ? host.address() : host.alias());
+  /**
+   * Returns an inventory that only says how to log in.
+   *
+   * @throws InvalidInputException if the hosts cannot stand in one inventory
+   */
+  public Inventory logins(String command, SudoPassword sudo, List<ComponentSchema> schemas) {
+    StringBuilder text = new StringBuilder("cluster: " + command + "\nssh:\n");
+    ssh.forEach(line -> text.append("  ").append(line).append('\n'));
+    text.append(sudo.line()).append("hosts:\n");
+    for (NamedHost host : hosts) {
+      text.append(
+          "  %s: {address: %s, ssh: {address: %s}, roles: []}\n"
+              .formatted(
+                  YamlText.quoted(host.name()),
+                  YamlText.quoted(Objects.requireNonNullElse(host.address(), host.name())),
+                  YamlText.quoted(host.login())));
+    }
+    LoadResult read = load(text.toString(), schemas);
+    for (Problem problem : read.problems()) {
+      if (problem.severity() == Problem.Severity.ERROR) {
+        throw new InvalidInputException(
+            command, problem.message(), "Name each machine once, as other machines reach it.");
+      }
+    }
+    return read.inventory();
+  }
+
+  private static LoadResult load(String text, List<ComponentSchema> schemas) {
+    try {
+      Path file = Files.createTempFile("groundwork-logins", ".yaml");
+      try {
+        return InventoryLoader.load(
+            Files.writeString(file, text), schemas, SecretSource.ofThisMachine());
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("no temporary file can be written", e);
+    }
+  }
+
+  /** Logs in under the typed name, since that selects the entry of ~/.ssh/config. */
+  static List<NamedHost> named(HostArguments typed, StarterLogin.Login login) {
+    List<HostArgument> asTyped = singles(typed.hosts());
+    List<NamedHost> named = new ArrayList<>();
+    for (HostArgument host : singles(login.hosts())) {
+      String address = host.address().equals(StarterLogin.UNKNOWN_ADDRESS) ? null : host.address();
+      named.add(new NamedHost(host.first(1), address, asTyped.get(named.size()).address()));
+    }
+    return named;
+  }
+
+  private static List<HostArgument> singles(List<HostArgument> blocks) {
+    return blocks.stream().flatMap(block -> block.singles().stream()).toList();
   }
 
   private static String text(Path file) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes an inventory for named machines and roles, which can be installed as it is. */
 public final class StarterInventory {
@@ -29,6 +30,20 @@ public final class StarterInventory {
           .filter(MemberComponent::isQuorum)
           .map(each -> each.schema().name())
           .toList();
+
+  static final String AGENT = "agent";
+  static final String FIREWALL =
+      "firewall: open   # where firewalld runs, opens the ports for these hosts and for clients";
+  static final List<String> BASELINE =
+      List.of(
+          FIREWALL,
+          "# clients: [192.0.2.0/24]   # your applications' networks; without them, firewalld admits none");
+
+  private static final String EXPORT_HINT =
+      """
+        # nfs:   # nothing is exported until you list it
+        #   exports: [{path: /srv/nfs, clients: {192.0.2.0/24: [rw, sync, no_subtree_check]}}]
+      """;
 
   private final Map<String, ComponentSchema> schemas = new LinkedHashMap<>();
   private final SettingTypes settingTypes = new SettingTypes();
@@ -69,6 +84,7 @@ public final class StarterInventory {
       throws IOException {
     StarterInventory starter = new StarterInventory(components, roles);
     StarterLogin.Login login = starterLogin.of(HostArguments.parse("init", hosts));
+    StarterArchives folder = new StarterArchives(archives);
     return """
         # The inventory. %s describes all settings.
         cluster: lab
@@ -85,7 +101,7 @@ public final class StarterInventory {
         .formatted(
             documentation(),
             String.join("\n  ", login.settings()),
-            starter.components(new StarterArchives(archives), Map.of()),
+            starter.components(folder, starter.withJdk(folder.jdks().newest())),
             starter.hosts(login.hosts()));
   }
 
@@ -96,14 +112,12 @@ public final class StarterInventory {
   }
 
   /**
-   * @param settings further lines by component
+   * @param settings further lines by component; none for a component whose settings the hosts have
    */
   String components(StarterArchives archives, Map<String, List<String>> settings)
       throws IOException {
-    List<String> baseline =
-        needed().contains(StarterKubernetes.COMPONENT) ? StarterKubernetes.BASELINE : List.of();
     StringBuilder text =
-        new StringBuilder(block("baseline", settings.getOrDefault("baseline", baseline)));
+        new StringBuilder(block("baseline", settings.getOrDefault("baseline", BASELINE)));
     for (String component : needed()) {
       if (component.equals(StarterKubernetes.COMPONENT)) {
         text.append(StarterKubernetes.COMPONENTS);
@@ -113,18 +127,31 @@ public final class StarterInventory {
       List<String> lines =
           new ArrayList<>(archives.settings(old ? "kafka with zookeeper" : component));
       lines.addAll(settings.getOrDefault(component, List.of()));
-      text.append(block(component, lines.isEmpty() ? placeholders(component) : lines));
+      boolean isUnknown = lines.isEmpty() && !settings.containsKey(component);
+      text.append(block(component, isUnknown ? placeholders(component) : lines));
+      if (isUnknown && component.equals("nfs")) {
+        text.append(EXPORT_HINT);
+      }
     }
-    List<String> agentJdk = needed().contains(HostJdk.NAME) ? List.of() : archives.agentJdk();
-    if (!agentJdk.isEmpty()) {
-      text.append(
-          "  agent:\n    runtime_jdk:   # needed only where Groundwork's own Java does not run, as on CentOS 7\n");
-      agentJdk.forEach(line -> text.append("      ").append(line).append('\n'));
-    }
-    return text.toString();
+    return text + block(AGENT, settings.getOrDefault(AGENT, List.of()));
   }
 
-  private static String block(String component, List<String> lines) {
+  /** Returns settings by component with a JDK: for the services, or else only for the agent. */
+  Map<String, List<String>> withJdk(List<String> jdk) {
+    return needed().contains(HostJdk.NAME)
+        ? Map.of(HostJdk.NAME, jdk)
+        : Map.of(
+            AGENT,
+            nested(
+                "runtime_jdk:   # needed only where Groundwork's own Java does not run, as on CentOS 7",
+                jdk));
+  }
+
+  static List<String> nested(String key, List<String> lines) {
+    return Stream.concat(Stream.of(key), lines.stream().map(line -> "  " + line)).toList();
+  }
+
+  static String block(String component, List<String> lines) {
     return lines.isEmpty()
         ? ""
         : "  " + component + ":\n    " + String.join("\n    ", lines) + "\n";
@@ -156,11 +183,22 @@ public final class StarterInventory {
         .toList();
   }
 
+  private int members(int hosts) {
+    return QUORUMS.containsAll(roles) ? hosts : hosts < 3 ? 1 : 3;
+  }
+
+  /** Returns the roles of one of several hosts, counted from 0. */
+  List<String> rolesAt(int index, int hosts) {
+    return roles.stream()
+        .filter(role -> index < members(hosts) || !QUORUMS.contains(role))
+        .toList();
+  }
+
   private String hosts(List<HostArgument> hosts) {
     int total = hosts.stream().mapToInt(HostArgument::count).sum();
     List<String> others = roles.stream().filter(role -> !QUORUMS.contains(role)).toList();
     List<String> quorums = roles.stream().filter(QUORUMS::contains).toList();
-    int missing = others.isEmpty() ? total : total < 3 ? 1 : 3;
+    int missing = members(total);
     StringBuilder text = new StringBuilder();
     int position = 1;
     for (HostArgument host : hosts) {
@@ -205,15 +243,19 @@ public final class StarterInventory {
   /** Returns the ids of a single host. Those of a range follow from the names. */
   String ids(HostArgument host, List<String> roles, int position) {
     int number = host.numbers().isEmpty() ? position : Integer.parseInt(host.numbers().get(0));
-    return roles.stream()
-        .flatMap(
-            role ->
-                fields(role).stream()
-                    .filter(field -> field.numberedFrom() >= 0)
-                    .map(
-                        field ->
-                            ", %s: {%s: %d}"
-                                .formatted(role, field.key(), field.numberedFrom() + number)))
+    return ids(roles, number).entrySet().stream()
+        .map(id -> ", " + id.getKey() + ": {" + id.getValue() + "}")
         .collect(Collectors.joining());
+  }
+
+  /** Returns the line with the id, by role. */
+  Map<String, String> ids(List<String> roles, int number) {
+    Map<String, String> ids = new LinkedHashMap<>();
+    for (String role : roles) {
+      fields(role).stream()
+          .filter(field -> field.numberedFrom() >= 0)
+          .forEach(field -> ids.put(role, field.key() + ": " + (field.numberedFrom() + number)));
+    }
+    return ids;
   }
 }

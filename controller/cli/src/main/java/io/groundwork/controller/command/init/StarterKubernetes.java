@@ -1,7 +1,6 @@
 package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.component.kubeadm.machine.OfficialRepositories;
-import java.util.List;
 
 /** The settings of a new Kubernetes cluster, for machines with apt, dnf or yum. */
 final class StarterKubernetes {
@@ -10,14 +9,11 @@ final class StarterKubernetes {
   /** The setting of the first host. */
   static final String CONTROL_PLANE = "kubeadm: {node: control-plane}";
 
-  static final List<String> BASELINE =
-      List.of("firewall: open   # if firewalld runs; to use kubectl, add clients: [YOUR NETWORK]");
-
   /** The version is the newest that runs with the control groups of version 1, which EL8 has. */
   static final String COMPONENTS =
       """
         kubeadm:
-          version: 1.34.3
+          version: 1.34.13   # the last series for a stock EL8; its end of life: 2026-10-27
           repository:      # {minor} follows the version, {format} is deb or rpm
             url: "%s"
             key: "%s"

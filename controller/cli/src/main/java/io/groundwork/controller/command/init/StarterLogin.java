@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 record StarterLogin(Path directory, boolean agentRuns) {
   static final String UNKNOWN_ADDRESS = "<the address for other hosts and clients>";
+  static final String CONFIG = "config: ~/.ssh/config";
   private static final String VAGRANT_HINT =
       "# For machines of Vagrant, groundwork init --vagrant finds the addresses and logins.";
 
@@ -60,11 +61,18 @@ record StarterLogin(Path directory, boolean agentRuns) {
         + YamlText.quotedIfNeeded(Objects.requireNonNullElse(arguments.user(), Ssh.DEFAULT_USER));
   }
 
+  boolean hasNoKeyFile() {
+    return keyFiles().isEmpty();
+  }
+
+  private List<String> keyFiles() {
+    return Stream.of("id_ed25519", "id_ecdsa", "id_rsa")
+        .filter(name -> Files.exists(directory.resolve(name)))
+        .toList();
+  }
+
   private List<String> keys() {
-    List<String> names =
-        Stream.of("id_ed25519", "id_ecdsa", "id_rsa")
-            .filter(name -> Files.exists(directory.resolve(name)))
-            .toList();
+    List<String> names = keyFiles();
     if (names.isEmpty()) {
       return List.of(agentRuns ? "agent: true" : "key: ~/.ssh/id_ed25519");
     }
@@ -96,7 +104,7 @@ record StarterLogin(Path directory, boolean agentRuns) {
       }
       hosts.addAll(resolved.equals(block.singles()) ? List.of(block) : resolved);
     }
-    List<String> settings = new ArrayList<>(List.of("config: ~/.ssh/config"));
+    List<String> settings = new ArrayList<>(List.of(CONFIG));
     if (arguments.user() != null || !userOfSsh) {
       settings.add(user(arguments));
     }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
+import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.ssh.VagrantMachine;
 import io.groundwork.controller.ssh.VagrantProject;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Writes the inventory for the running machines of a Vagrantfile, with settings for a small lab.
@@ -45,14 +47,27 @@ public final class StarterVagrant {
    * @param file where the inventory will be
    */
   public String text(Path folder, List<String> names, Path file) throws IOException {
-    PrivateNetwork network = PrivateNetwork.find(addressListings(folder, names));
+    Map<String, String> listings = addressListings(folder, names);
     Path base = file.toAbsolutePath().normalize().resolveSibling("");
     Path target = folder.toAbsolutePath().normalize();
     String path = (target.startsWith(base) ? base.relativize(target) : target).toString();
-    return text(path.isEmpty() ? "." : path, network);
+    return text(path.isEmpty() ? "." : path, listings);
   }
 
-  String text(String folder, PrivateNetwork network) throws IOException {
+  /**
+   * @param listings what {@link VagrantProject#describe} returns, by host
+   */
+  String text(String folder, Map<String, String> listings) throws IOException {
+    PrivateNetwork network = PrivateNetwork.find(listings);
+    Map<String, List<String>> settings = new LinkedHashMap<>(settings(network.cidr()));
+    Optional<Temurin> processor =
+        listings.values().stream()
+            .flatMap(String::lines)
+            .flatMap(line -> Temurin.of(line).stream())
+            .findFirst();
+    StarterJdks jdks = archives.jdks();
+    settings.putAll(
+        starter.withJdk(processor.isEmpty() ? jdks.newest() : jdks.newest(processor.get().arch())));
     return """
         # The inventory. %s describes all settings.
         cluster: vagrant
@@ -68,7 +83,7 @@ public final class StarterVagrant {
         .formatted(
             StarterInventory.documentation(),
             YamlText.quotedIfNeeded(folder.replace("${", "$${")),
-            starter.components(archives, settings(network.cidr())),
+            starter.components(archives, settings),
             hosts(network.addresses()));
   }
 
@@ -79,7 +94,7 @@ public final class StarterVagrant {
     try {
       for (VagrantMachine machine : new VagrantProject(folder).askRunning()) {
         if (names.isEmpty() || absent.removeIf(machine.name()::equals)) {
-          listings.put(machine.hostName(), VagrantProject.addresses(machine));
+          listings.put(machine.hostName(), VagrantProject.describe(machine));
         }
       }
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.command.init.NamedHosts;
 import io.groundwork.controller.command.init.StarterArchives;
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.kafka.adoption.FormerCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;

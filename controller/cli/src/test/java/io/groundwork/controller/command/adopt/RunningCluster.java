@@ -17,6 +17,7 @@ import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.command.init.StarterArchives;
+import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.kafka.adoption.AdoptionFindings;

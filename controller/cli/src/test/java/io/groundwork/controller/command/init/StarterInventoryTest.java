@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.agent.AgentComponent;
+import io.groundwork.controller.component.baseline.BaselineSettings;
+import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.ssh.OpenSshTools;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.NamedHost;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import io.groundwork.inventory.read.SecretSource;
@@ -111,6 +114,35 @@ class StarterInventoryTest {
   }
 
   @Test
+  void theNewestTemurinForLinuxIsFoundByItsFullVersion() throws IOException {
+    for (String build :
+        List.of(
+            "x64_linux_hotspot_17.0.9_9",
+            "x64_linux_hotspot_17.0.21.1_2",
+            "x64_mac_hotspot_17.0.22_1",
+            "aarch64_linux_hotspot_17.0.22_1")) {
+      Files.createFile(folder.resolve("OpenJDK17U-jdk_" + build + ".tar.gz"));
+    }
+
+    assertThat(text(KAFKA, "a")).contains(folder + "/OpenJDK17U-jdk_x64_linux_hotspot_17.0.21.1_2");
+  }
+
+  @Test
+  void everyStarterOpensTheFirewallButAdmitsNoClient() throws IOException {
+    for (List<String> roles : List.of(KAFKA, List.of("zookeeper"), List.of("kubeadm"))) {
+      var baseline =
+          read(roles, "10.0.0.1-3")
+              .hosts()
+              .get("node1")
+              .settings("baseline", BaselineSettings.class);
+
+      assertThat(baseline.firewall()).isEqualTo(BaselineSettings.Firewall.OPEN);
+      assertThat(baseline.clients()).isEmpty();
+    }
+    assertThat(text(List.of("nfs"), "a")).contains("firewall: open", "#   exports: [");
+  }
+
+  @Test
   void settingsThatOnlyTheUserKnowsAreMarked() throws IOException {
     assertThat(text(List.of("kubernetes-zookeeper"), "10.0.0.1"))
         .contains("    version: \"<ZooKeeper release");
@@ -168,6 +200,15 @@ class StarterInventoryTest {
   }
 
   @Test
+  void commandsThatConnectLogInThroughTheAlias() throws IOException {
+    Files.writeString(folder.resolve("config"), "Host k1\n HostName 10.0.0.1\n Port 2222\n");
+    HostArguments typed = HostArguments.parse("init", List.of("k1"));
+
+    assertThat(NamedHosts.named(typed, new StarterLogin(folder, false).of(typed)))
+        .containsExactly(new NamedHost("k1", "10.0.0.1", "k1"));
+  }
+
+  @Test
   void aNewNameDoesNotSelectTheEntryOfAnotherMachine() throws IOException {
     Files.writeString(
         folder.resolve("config"), "Host node2\n HostName 192.0.2.7\nHost *\n IdentityFile ~/k\n");
@@ -215,10 +256,10 @@ class StarterInventoryTest {
   }
 
   @Test
-  void rolesWithoutJavaGetAJdkOfTheFolderForTheAgent() throws IOException {
+  void rolesWithoutJavaGetAJdkForTheAgent() throws IOException {
     List<String> roles = List.of("kubeadm");
     Files.createFile(folder.resolve("jdk-8u402.tar.gz"));
-    assertThat(text(roles, "10.0.0.11")).doesNotContain("runtime_jdk");
+    assertThat(text(roles, "10.0.0.11")).contains("runtime_jdk", Temurin.X64.url());
 
     Path jdk =
         Files.createFile(folder.resolve("OpenJDK21U-jdk_x64_linux_hotspot_21.0.2_13.tar.gz"));

@@ -30,13 +30,17 @@ class StarterVagrantTest {
 
   @TempDir Path folder;
 
-  /** In the listing, # stands for the number of the machine. */
   private static PrivateNetwork network(int machines, String listing) {
+    return PrivateNetwork.find(listings(machines, listing));
+  }
+
+  /** In the listing, # stands for the number of the machine. */
+  private static Map<String, String> listings(int machines, String listing) {
     Map<String, String> listings = new LinkedHashMap<>();
     for (int i = 1; i <= machines; i++) {
       listings.put("node" + i, listing.replace("#", Integer.toString(i)));
     }
-    return PrivateNetwork.find(listings);
+    return listings;
   }
 
   @ParameterizedTest
@@ -52,7 +56,7 @@ class StarterVagrantTest {
     var schemas = new ComponentRegistry().schemas();
     String text =
         new StarterVagrant(schemas, List.of(roles.split(" ")), folder)
-            .text(".", network(machines, NAT + PRIVATE));
+            .text(".", listings(machines, NAT + PRIVATE));
 
     Path file = Files.writeString(folder.resolve("hosts.yaml"), text);
     var result = InventoryLoader.load(file, schemas, SecretSource.ofThisMachine());
@@ -108,10 +112,21 @@ class StarterVagrantTest {
     assertThat(login.settings()).anyMatch(line -> line.contains("init --vagrant"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"zookeeper", "kubeadm"})
+  void armMachinesGetAJdkForArm(String role) throws IOException {
+    Files.createFile(folder.resolve("OpenJDK17U-jdk_x64_linux_hotspot_17.0.9_9.tar.gz"));
+    var starter = new StarterVagrant(new ComponentRegistry().schemas(), List.of(role), folder);
+
+    assertThat(starter.text(".", listings(3, "aarch64\n" + NAT + PRIVATE)))
+        .contains("OpenJDK17U-jdk_aarch64_linux_hotspot_17", Temurin.AARCH64.sha256())
+        .doesNotContain("x64");
+  }
+
   @Test
   void theExampleHasTheJdkOfInit() {
     assertThat(Path.of("../inventory/examples/vagrant.yaml"))
         .content()
-        .contains(Temurin.URL, Temurin.SHA256);
+        .contains(Temurin.X64.url(), Temurin.X64.sha256());
   }
 }

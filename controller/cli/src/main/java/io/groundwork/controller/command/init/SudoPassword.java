@@ -1,8 +1,8 @@
-package io.groundwork.controller.command.adopt;
+package io.groundwork.controller.command.init;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where adopt gets the sudo password, and so the commands that follow it. */
+/** Where init or adopt gets the sudo password, and so the commands that follow it. */
 public enum SudoPassword {
   NONE("", ""),
   ASKED("", " --ask-sudo-password"),
@@ -27,12 +27,12 @@ public enum SudoPassword {
   }
 
   /** Returns the line for an inventory, if it needs one. */
-  String line() {
+  public String line() {
     return line;
   }
 
   /** Returns what a command that connects needs, after a space. */
-  String option() {
+  public String option() {
     return option;
   }
 }
