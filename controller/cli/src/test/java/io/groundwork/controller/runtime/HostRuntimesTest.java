@@ -3,6 +3,7 @@ package io.groundwork.controller.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.groundwork.agent.platform.JdkPrograms;
 import io.groundwork.agent.platform.Platform;
 import io.groundwork.agent.platform.ProgramRequirements;
 import io.groundwork.controller.command.init.StarterArchives;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -183,6 +185,46 @@ class HostRuntimesTest {
     assertThat(chosen("node1", OLD)).isEqualTo(download);
   }
 
+  @Test
+  void anOwnJdkWithoutJmodsNamesThePackageAndGivesWayToTheInventorys() throws IOException {
+    Platform platform = checkoutWithoutJmods("17.0.9");
+
+    assertThat(refusal(platform).why()).contains("own-jdk has no jmods");
+    assertThat(refusal(platform).nextStep()).contains("java-17-openjdk-jmods", "runtime_jdk");
+
+    jdk("node1", "fitting");
+    assertThat(chosen("node1", platform)).isEqualTo("fitting");
+    assertThat(directory.resolve("own-jdk/attempts")).doesNotExist();
+  }
+
+  @Test
+  void aJlinkThatFailsIsTriedOnceAndTheNextJdkIsTaken() throws IOException {
+    Platform platform = checkoutWithoutJmods("25");
+
+    assertThat(refusal(platform).why()).contains("cannot be linked", "no packaged modules");
+    assertThat(refusal(platform).nextStep()).contains("java-25-openjdk-jmods");
+
+    jdk("node1", "fitting");
+    assertThat(chosen("node1", platform)).isEqualTo("fitting");
+    assertThat(directory.resolve("own-jdk/attempts")).hasContent("no packaged modules");
+  }
+
+  /** Replaces the release's runtime with an installed JDK, and returns a platform that it fits. */
+  private Platform checkoutWithoutJmods(String version) throws IOException {
+    RuntimeImage.delete(directory.resolve("agent/runtime"));
+    Path home = directory.resolve("own-jdk");
+    Path bin = Files.createDirectories(home.resolve("bin"));
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=" + version);
+    Files.copy(Path.of("/bin/true"), bin.resolve("java"));
+    Files.writeString(
+        bin.resolve("jlink"), "#!/bin/sh\necho no packaged modules | tee -a attempts; exit 1");
+    Files.setPosixFilePermissions(
+        bin.resolve("jlink"), PosixFilePermissions.fromString("rwx------"));
+    ProgramRequirements needs = JdkPrograms.requirements(home).orElseThrow();
+    archive("fitting", "17.0.2", needs.text());
+    return platform(needs.arch(), "glibc 2.99");
+  }
+
   private StarterArchives offerFolder() {
     StarterArchives folder = new StarterArchives(directory);
     offered = folder.jdks().offered();
@@ -214,7 +256,7 @@ class HostRuntimesTest {
   }
 
   private HostRuntimes runtimes() {
-    return new HostRuntimes(inventory.load(), directory.resolve("no-jdk"), jdks, cache, offered);
+    return new HostRuntimes(inventory.load(), directory.resolve("own-jdk"), jdks, cache, offered);
   }
 
   private Host host(String name) {

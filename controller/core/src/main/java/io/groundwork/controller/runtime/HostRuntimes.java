@@ -106,7 +106,11 @@ public final class HostRuntimes implements RuntimeProvider {
       } else if (mismatch.isPresent()) {
         error.add(jdk.name, mismatch.get());
       } else {
-        return jdk.runtime.get();
+        try {
+          return jdk.runtime.get();
+        } catch (LinkException e) {
+          error.add(jdk.name, e);
+        }
       }
     }
     throw error.exception();
@@ -180,14 +184,20 @@ public final class HostRuntimes implements RuntimeProvider {
       return own(release.jdk(), Optional.of(release.requirements()), release::runtime);
     }
     try {
-      return own(
-          RuntimeJdk.at(ownJdk).version(),
-          JdkPrograms.requirements(ownJdk),
-          () -> cache.of(ownJdk));
+      RuntimeJdk jdk = RuntimeJdk.at(ownJdk);
+      return own(jdk.version(), JdkPrograms.requirements(ownJdk), () -> linkOwn(jdk));
     } catch (IOException e) {
       throw new RuntimeBuildException(
           ownJdk + " cannot be read: " + e, "Run Groundwork with a complete JDK (17 or later).");
     }
+  }
+
+  /** An installed JDK is never copied like an archive, because its links may point into /etc. */
+  private AgentRuntime linkOwn(RuntimeJdk jdk) {
+    if (jdk.lacksModules() && ownRuntime() == null) {
+      throw LinkException.withoutModules(jdk);
+    }
+    return cache.of(ownJdk);
   }
 
   private static Candidate own(

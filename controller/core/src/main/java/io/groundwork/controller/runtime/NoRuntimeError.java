@@ -20,6 +20,7 @@ final class NoRuntimeError {
   private final List<String> reasons = new ArrayList<>();
   private final Set<String> hostHas = new LinkedHashSet<>();
   private @Nullable String what;
+  private @Nullable LinkException firstUnlinked;
 
   /**
    * @param option names the folder with tarballs; null if the command has an inventory
@@ -33,6 +34,14 @@ final class NoRuntimeError {
   /** Adds a JDK that fits no host. */
   void add(String jdk, String reason) {
     reasons.add(jdk + " " + reason);
+  }
+
+  /** Adds a JDK that would fit. */
+  void add(String jdk, LinkException failure) {
+    add(jdk, "cannot be linked: " + failure.why());
+    if (firstUnlinked == null) {
+      firstUnlinked = failure;
+    }
   }
 
   /** Adds a JDK that does not fit this host. */
@@ -56,7 +65,7 @@ final class NoRuntimeError {
         host,
         what == null ? "no JDK for the agent" : what,
         node + String.join(", and ", reasons),
-        nextStep());
+        firstUnlinked == null ? nextStep() : firstUnlinked.nextStep() + " Or: " + nextStep());
   }
 
   private String nextStep() {

@@ -14,7 +14,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ public final class RuntimeCache {
   private final Path cache;
   private final Path programs;
   private final Consumer<String> notices;
+
+  /** By the JDK's home, so that jlink does not fail again for each host. */
+  private final Map<Path, LinkException> linkFailures = new ConcurrentHashMap<>();
 
   /**
    * @param cache the controller's cache directory
@@ -94,6 +99,9 @@ public final class RuntimeCache {
   }
 
   private AgentRuntime buildAgent(Path jdkHome) throws IOException {
+    if (linkFailures.containsKey(jdkHome)) {
+      throw linkFailures.get(jdkHome);
+    }
     Path directory = directory(jdkHome);
     if (new RuntimeRecord(directory).bundle("agent") == null) {
       RuntimeJdk jdk = RuntimeJdk.at(jdkHome);
@@ -103,7 +111,12 @@ public final class RuntimeCache {
       RuntimeImage.delete(directory);
       Files.createDirectories(building);
       new RuntimeCacheCleanup(cache).run();
-      new RuntimeBuilder(jdk, programs).buildAgent(building);
+      try {
+        new RuntimeBuilder(jdk, programs).buildAgent(building);
+      } catch (LinkException e) {
+        linkFailures.put(jdkHome, e);
+        throw e;
+      }
       Files.move(building, directory, StandardCopyOption.ATOMIC_MOVE);
     }
     return Objects.requireNonNull(read(directory, jdkHome));

@@ -62,7 +62,7 @@ final class RuntimeImage {
   /** Creates an image in a new directory. */
   static RuntimeImage create(RuntimeJdk jdk, Path home) throws IOException {
     boolean runsHere = runsHere(jdk.home());
-    if (runsHere && Files.exists(jdk.home().resolve("bin/jlink"))) {
+    if (runsHere && Files.exists(jdk.home().resolve("bin/jlink")) && !jdk.lacksModules()) {
       link(jdk, home);
     } else {
       copy(jdk, home);
@@ -92,7 +92,7 @@ final class RuntimeImage {
   }
 
   /**
-   * Copies the runtime of a JDK, with all modules. It has no jlink that runs here, and that of the
+   * Copies the runtime of a JDK, with all modules. It has no jlink that works here, and that of the
    * controller, if there is one, links only its own version.
    */
   private static void copy(RuntimeJdk jdk, Path home) throws IOException {
@@ -113,13 +113,17 @@ final class RuntimeImage {
     command.add(jdk.home().resolve("bin/jlink").toString());
     // It ends before the optimizing compiler would pay.
     command.add("-J-XX:TieredStopAtLevel=1");
-    if (Files.isDirectory(jdk.home().resolve("jmods"))) {
+    if (jdk.hasJmods()) {
       command.addAll(List.of("--module-path", jdk.home().resolve("jmods").toString()));
     }
     command.addAll(List.of("--add-modules", MODULES, "--output", home.toString()));
     command.addAll(List.of("--strip-java-debug-attributes", "--no-header-files"));
     command.addAll(List.of("--no-man-pages", "--vm", "server"));
-    JdkTools.run(jdk.home(), command);
+    try {
+      JdkTools.run(jdk.home(), command);
+    } catch (RuntimeBuildException e) {
+      throw LinkException.of(jdk, e);
+    }
     delete(home.resolve("legal"));
     delete(home.resolve("bin/keytool"));
     delete(home.resolve("bin/rmiregistry"));

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  * @param release the entries of its {@code release} file
  */
 record RuntimeJdk(Path home, Map<String, String> release) {
+  private static final int LINKS_WITHOUT_JMODS = 24;
 
   /** Returns the JDK in a directory. */
   static RuntimeJdk at(Path home) throws IOException {
@@ -33,6 +34,15 @@ record RuntimeJdk(Path home, Map<String, String> release) {
       }
     }
     return release;
+  }
+
+  boolean hasJmods() {
+    return Files.exists(home.resolve("jmods/java.base.jmod"));
+  }
+
+  /** Checks whether its jlink has nothing to link. From Java 24 on, it may need no jmods. */
+  boolean lacksModules() {
+    return !hasJmods() && feature(release) < LINKS_WITHOUT_JMODS;
   }
 
   /** Returns the full version, which differs between builds. */
