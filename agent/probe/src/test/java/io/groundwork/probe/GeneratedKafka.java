@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +77,9 @@ public final class GeneratedKafka {
 
   /** The partitions of a member of each group that has one. */
   public final Map<String, Set<TopicPartition>> members = new HashMap<>();
+
+  /** The types of the groups that are not classic. */
+  public final Map<String, GroupType> types = new HashMap<>();
 
   public final Set<String> withoutCoordinator = new HashSet<>();
   public final Set<TopicPartition> withoutLeader = new HashSet<>();
@@ -148,6 +152,10 @@ public final class GeneratedKafka {
       case "listOffsets" -> listOffsets((Map<?, ?>) arguments[0]);
       case "listGroups" -> FakeAdmin.create(ListGroupsResult.class, done(groupListings()));
       case "listConsumerGroupOffsets" -> committed((Map<?, ?>) arguments[0]);
+      case "listShareGroupOffsets" ->
+          NewerGroups.startOffsets(((Map<?, ?>) arguments[0]).keySet(), groups);
+      case "describeShareGroups" -> NewerGroups.share((Collection<?>) arguments[0], members);
+      case "describeStreamsGroups" -> NewerGroups.streams((Collection<?>) arguments[0], members);
       case "describeConsumerGroups" ->
           FakeAdmin.create(
               DescribeConsumerGroupsResult.class, each(arguments[0], name -> group((String) name)));
@@ -239,7 +247,10 @@ public final class GeneratedKafka {
         .map(
             name ->
                 new GroupListing(
-                    name, Optional.of(GroupType.CLASSIC), "consumer", Optional.of(state(name))))
+                    name,
+                    Optional.of(types.getOrDefault(name, GroupType.CLASSIC)),
+                    types.getOrDefault(name, GroupType.CONSUMER).name().toLowerCase(Locale.ROOT),
+                    Optional.of(state(name))))
         .toList();
   }
 
@@ -262,13 +273,14 @@ public final class GeneratedKafka {
           CoordinatorKey.byGroupId(group),
           withoutCoordinator.contains(group)
               ? failed(new CoordinatorNotAvailableException("loading"))
-              : done(offsets));
+              : done(types.get(group) == GroupType.SHARE ? Map.of() : offsets));
     }
     return FakeAdmin.create(ListConsumerGroupOffsetsResult.class, answers);
   }
 
   private KafkaFuture<?> group(String name) {
-    if (!groups.containsKey(name)) {
+    if (!groups.containsKey(name)
+        || types.getOrDefault(name, GroupType.CONSUMER) != GroupType.CONSUMER) {
       return failed(new GroupIdNotFoundException(name));
     }
     Optional<?> none = Optional.empty();

@@ -112,7 +112,8 @@ public sealed interface MirrorAnswer extends Answer {
     SHORTER_RETENTION,
     MESSAGES_LOST,
     GROUP_UNKNOWN,
-    GROUP_MISSING
+    GROUP_MISSING,
+    GROUP_NOT_CARRIED
   }
 
   /** Rights in the source, at most {@link #MOST}. */

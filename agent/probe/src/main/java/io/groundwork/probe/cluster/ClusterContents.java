@@ -6,6 +6,7 @@ import io.groundwork.agent.query.MigrationQuery.Contents;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
 import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.topics.KafkaLayouts;
@@ -118,7 +119,8 @@ public final class ClusterContents {
       throws UnansweredException, InterruptedException {
     List<MigrationAnswer.GroupOffsets> groups = new ArrayList<>();
     int count = 0;
-    for (GroupPage page : GroupPage.split(admin, query.groups(), query.partitions())) {
+    for (GroupPage page :
+        GroupPage.split(admin, GroupKind.CONSUMER, query.groups(), query.partitions())) {
       Map<String, Set<String>> assigned = page.assignedTopics(group -> true, deadline);
       for (var each : page.offsets(deadline).entrySet()) {
         MigrationAnswer.GroupOffsets group =

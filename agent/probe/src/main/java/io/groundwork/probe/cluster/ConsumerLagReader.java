@@ -6,6 +6,7 @@ import io.groundwork.agent.query.ConsumerGroups.Some;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
 import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the offsets that consumer groups have committed with the ends of the partitions. */
 public final class ConsumerLagReader {
-  /** Groups of Kafka Connect and share groups commit no offsets. */
-  public static final Set<String> PROTOCOLS = Set.of("", "consumer", "streams");
 
   private static final Comparator<Group> BY_LAG =
       Comparator.comparingLong(Group::lag).reversed().thenComparing(Group::name);
@@ -77,18 +76,15 @@ public final class ConsumerLagReader {
    * @param names maximum number of groups named of each kind
    */
   public ConsumerGroups read(int names) throws UnansweredException, InterruptedException {
-    Set<String> all = new TreeSet<>();
-    Set<String> empty = new HashSet<>();
-    for (GroupListing each :
+    Collection<GroupListing> listed =
         AdminFutures.get(
-            admin.listGroups().all(), "listing consumer groups", deadline.atMost(REQUEST_MILLIS))) {
-      if (PROTOCOLS.contains(each.protocol())) {
-        all.add(each.groupId());
-        if (each.groupState().equals(Optional.of(GroupState.EMPTY))) {
-          empty.add(each.groupId());
-        }
-      }
-    }
+            admin.listGroups().all(), "listing consumer groups", deadline.atMost(REQUEST_MILLIS));
+    Map<String, GroupKind> all = GroupKind.ofReaders(listed);
+    Set<String> empty =
+        listed.stream()
+            .filter(each -> each.groupState().equals(Optional.of(GroupState.EMPTY)))
+            .map(GroupListing::groupId)
+            .collect(Collectors.toSet());
     List<Group> groups = all.isEmpty() ? List.of() : groups(all);
     return new ConsumerGroups(
         groups.size(),
@@ -109,7 +105,8 @@ public final class ConsumerLagReader {
   }
 
   /** Adds up a page of groups at a time. Each partition is read when the first group needs it. */
-  private List<Group> groups(Set<String> names) throws UnansweredException, InterruptedException {
+  private List<Group> groups(Map<String, GroupKind> names)
+      throws UnansweredException, InterruptedException {
     pages.topics(
         pages.topicNames(),
         topic ->

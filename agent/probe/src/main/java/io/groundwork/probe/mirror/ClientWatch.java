@@ -3,6 +3,7 @@ package io.groundwork.probe.mirror;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
+import io.groundwork.agent.query.TopicContents;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -37,6 +38,9 @@ record ClientWatch(MirrorSelection selection, ClusterClient source, ClusterClien
     GroupOffsets groups = new GroupOffsets(source);
     active.addAll(
         groups.active(groups.selected(selection), second.groups().keySet(), selection::hasTopic));
+    groups.notCarried(selection, second.topics().keySet()).stream()
+        .filter(TopicContents.Reader::isActive)
+        .forEach(reader -> active.add(reader.group()));
     List<String> readers = List.copyOf(second.groups().keySet());
     Set<String> here =
         new GroupOffsets(target).active(readers, Set.copyOf(readers), selection::writes);

@@ -274,4 +274,8 @@ final class ClusterClient implements AutoCloseable {
     }
     admin.close(Duration.ZERO);
   }
+
+  QueryDeadline deadline() {
+    return deadline;
+  }
 }

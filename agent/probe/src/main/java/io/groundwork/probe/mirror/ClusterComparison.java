@@ -4,6 +4,7 @@ import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorAnswer.Flaw;
+import io.groundwork.agent.query.TopicContents;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.mirror.ClusterClient.Bounds;
 import io.groundwork.probe.mirror.OffsetPairs.OffsetPair;
@@ -76,7 +77,7 @@ final class ClusterComparison {
     }
     findUnlistedTopics(topics.keySet());
     findForeignTopics(topics.keySet(), copies);
-    int groups = compareGroups();
+    int groups = compareGroups(topics.keySet());
     Map<Flaw, NameSample> samples = new TreeMap<>();
     flaws.forEach((flaw, names) -> samples.put(flaw, NameSample.of(names)));
     return new MirrorAnswer.Readiness(topics.size(), groups, backlog, samples);
@@ -217,7 +218,7 @@ final class ClusterComparison {
   }
 
   /** A group needs no position in a topic without copies: MirrorMaker has nothing to translate. */
-  private int compareGroups() throws UnansweredException, InterruptedException {
+  private int compareGroups(Set<String> selected) throws UnansweredException, InterruptedException {
     // Read first, so that only a group that was rewound lies before its checkpoint.
     var checkpoints =
         new MirrorMakerTopics(target, selection).checkpoints(MirrorMakerTopics.RECENT);
@@ -246,8 +247,11 @@ final class ClusterComparison {
             add(Flaw.GROUP_MISSING, group);
           }
         });
+    List<String> others =
+        groups.notCarried(selection, selected).stream().map(TopicContents.Reader::group).toList();
+    others.forEach(name -> add(Flaw.GROUP_NOT_CARRIED, name));
     selection.groups().literals().stream()
-        .filter(name -> !committed.containsKey(name))
+        .filter(name -> !committed.containsKey(name) && !others.contains(name))
         .forEach(name -> add(Flaw.GROUP_UNKNOWN, name));
     return committed.size();
   }

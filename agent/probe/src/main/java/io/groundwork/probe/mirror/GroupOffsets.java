@@ -3,7 +3,10 @@ package io.groundwork.probe.mirror;
 import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorSelection;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.TopicContents;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
+import io.groundwork.probe.topics.ReadingGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,18 +24,36 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Reads and commits the offsets of consumer groups in one cluster. */
 record GroupOffsets(ClusterClient cluster) {
-  private static final Set<String> PROTOCOLS = Set.of("", "consumer");
+
   private static final int GROUPS_AT_ONCE = 100;
 
   /** Returns the consumer groups that a mirror selects. */
   List<String> selected(MirrorSelection selection)
       throws UnansweredException, InterruptedException {
     return cluster.get(cluster.admin().listGroups().all(), "listing consumer groups").stream()
-        .filter(group -> PROTOCOLS.contains(group.protocol()))
+        .filter(group -> GroupKind.of(group) == GroupKind.CONSUMER)
         .map(GroupListing::groupId)
         .filter(selection::hasGroup)
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the selected groups that read these topics, and whose positions a mirror cannot carry.
+   */
+  List<TopicContents.Reader> notCarried(MirrorSelection selection, Set<String> topics)
+      throws UnansweredException, InterruptedException {
+    return new ReadingGroups(cluster.admin(), cluster.deadline())
+            .of(
+                topics,
+                group ->
+                    selection.hasGroup(group.groupId())
+                        && GroupKind.of(group) != GroupKind.CONSUMER
+                        && GroupKind.of(group) != GroupKind.WORKERS)
+            .values()
+            .stream()
+            .flatMap(List::stream)
+            .toList();
   }
 
   /** Returns the offsets in some topics, by group. Groups without any are left out. */

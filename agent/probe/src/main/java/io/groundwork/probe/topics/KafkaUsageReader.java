@@ -12,9 +12,9 @@ import io.groundwork.agent.query.TopicState;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
 import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.cluster.ConsumerLagReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -158,7 +158,9 @@ public final class KafkaUsageReader {
   private List<GroupUsage> groups(ListGroupsResult listing, int partitions)
       throws UnansweredException, InterruptedException {
     Map<String, String> states = states(listing);
-    if (!states.isEmpty()) {
+    Map<String, GroupKind> kinds =
+        GroupKind.ofReaders(AdminFutures.get(listing.valid(), "listing groups", deadline));
+    if (!kinds.isEmpty()) {
       starts = offsets(OffsetSpec.earliest());
     }
     List<GroupUsage> groups = new ArrayList<>();
@@ -166,7 +168,7 @@ public final class KafkaUsageReader {
         new PriorityQueue<>(
             Comparator.comparingLong(GroupUsage::lag).thenComparing(GroupUsage::name));
     int offsets = 0;
-    for (GroupPage page : GroupPage.split(admin, states.keySet(), partitions)) {
+    for (GroupPage page : GroupPage.split(admin, kinds, partitions)) {
       var asked = page.requestOffsets();
       QueryDeadline soon = deadline.atMost(BROKER_MILLIS);
       for (var each : asked.entrySet()) {
@@ -195,9 +197,7 @@ public final class KafkaUsageReader {
     String what = "listing consumer groups";
     Map<String, String> states = new TreeMap<>();
     for (GroupListing each : AdminFutures.get(listing.valid(), what, deadline)) {
-      if (ConsumerLagReader.PROTOCOLS.contains(each.protocol())) {
-        states.put(each.groupId(), each.groupState().orElse(GroupState.UNKNOWN).toString());
-      }
+      states.put(each.groupId(), each.groupState().orElse(GroupState.UNKNOWN).toString());
     }
     if (!AdminFutures.get(listing.errors(), what, deadline).isEmpty()) {
       gaps.add("not every broker has listed its groups");

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.TopicContents.Reader;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
 import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
@@ -15,33 +16,41 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupState;
-import org.apache.kafka.common.GroupType;
 
-/** Finds the consumer groups that have offsets of topics, or members that read them. */
-final class ReadingGroups {
-  private static final String CONSUMER = "consumer";
+/** Finds the groups of every kind that have offsets of topics, or members that read them. */
+public final class ReadingGroups {
 
   private final Admin admin;
   private final QueryDeadline deadline;
   private final Map<String, List<Reader>> readers = new HashMap<>();
   private int offsetCount;
 
-  ReadingGroups(Admin admin, QueryDeadline deadline) {
+  public ReadingGroups(Admin admin, QueryDeadline deadline) {
     this.admin = admin;
     this.deadline = deadline;
   }
 
-  /** Returns the groups by topic, in the order of their names. */
-  Map<String, List<Reader>> of(Set<String> topics)
+  /** Returns the groups by topic, in the order of their kinds and names. */
+  public Map<String, List<Reader>> of(Set<String> topics, Predicate<GroupListing> isAsked)
       throws UnansweredException, InterruptedException {
     Map<String, GroupListing> groups = new TreeMap<>();
     for (GroupListing group :
-        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline)) {
-      // Share groups keep no offsets of this kind.
-      if (group.type().orElse(GroupType.CLASSIC) != GroupType.SHARE) {
+        AdminFutures.get(admin.listGroups().all(), "listing groups", deadline).stream()
+            .filter(isAsked)
+            .toList()) {
+      if (GroupKind.of(group) == GroupKind.UNKNOWN) {
+        Reader reader =
+            new Reader(
+                group.groupId() + " (of an unknown type, so it counts for every topic)",
+                hasMembers(group),
+                Map.of());
+        topics.forEach(
+            topic -> readers.computeIfAbsent(topic, name -> new ArrayList<>()).add(reader));
+      } else {
         groups.put(group.groupId(), group);
       }
     }
@@ -50,15 +59,16 @@ final class ReadingGroups {
     }
     AdminPages pages = new AdminPages(admin, deadline);
     int partitions = pages.countPartitions(pages.topicNames());
-    for (GroupPage page : GroupPage.split(admin, groups.keySet(), partitions)) {
+    for (GroupPage page :
+        GroupPage.split(admin, GroupKind.ofReaders(groups.values()), partitions)) {
       var offsets = page.offsets(deadline);
       var assigned =
           page.assignedTopics(
-              name -> hasConsumers(Objects.requireNonNull(groups.get(name))), deadline);
+              name -> hasMembers(Objects.requireNonNull(groups.get(name))), deadline);
       for (var group : offsets.entrySet()) {
         Set<String> active = assigned.getOrDefault(group.getKey(), Set.of());
         if (active.isEmpty() && hasMembers(Objects.requireNonNull(groups.get(group.getKey())))) {
-          // Its members have no partitions during a rebalance, or Kafka Streams has assigned them.
+          // Its members have no partitions during a rebalance, or their own protocol assigns them.
           active = group.getValue().keySet();
         }
         add(group.getKey(), group.getValue(), active, topics);
@@ -85,10 +95,6 @@ final class ReadingGroups {
     if (offsetCount > ClusterLimits.OFFSETS) {
       throw new UnansweredException(ClusterLimits.tooManyOffsets(), true);
     }
-  }
-
-  private static boolean hasConsumers(GroupListing group) {
-    return hasMembers(group) && group.protocol().equals(CONSUMER);
   }
 
   private static boolean hasMembers(GroupListing group) {

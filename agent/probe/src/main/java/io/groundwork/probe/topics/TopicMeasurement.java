@@ -50,7 +50,8 @@ public final class TopicMeasurement {
     for (List<TopicPartition> page : AdminPages.split(partitions, PARTITIONS)) {
       measure(page, query.ages(), sizes);
     }
-    Map<String, List<TopicContents.Reader>> readers = new ReadingGroups(admin, deadline).of(topics);
+    Map<String, List<TopicContents.Reader>> readers =
+        new ReadingGroups(admin, deadline).of(topics, group -> true);
     Map<String, TopicContents> contents = new TreeMap<>();
     measured.forEach(
         (topic, own) ->

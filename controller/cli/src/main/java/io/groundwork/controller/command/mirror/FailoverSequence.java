@@ -222,7 +222,8 @@ final class FailoverSequence {
 
   private void reportCheckpoints(GroupCosts costs) {
     report(costs);
-    run.note("a group that is not named here starts where its auto.offset.reset says");
+    run.note(
+        "a group that is not named here starts where its auto.offset.reset says; no share group or streams group gets a position");
   }
 
   private void report(GroupCosts costs) {

@@ -61,6 +61,11 @@ record FlawFindings(Mirror mirror) {
               "groups without a consumer offset in the source's selected topics: " + names,
               "nothing is copied under these names",
               "Check the names, and the ACLs of the mirror's user.");
+      case GROUP_NOT_CARRIED ->
+          warning(
+              "groups whose positions a fail-over cannot carry: " + names,
+              "only consumer groups get offsets here; share groups, streams groups and others start where their reset policy says, and skip or repeat messages",
+              "Before their clients start here, set their offsets by time, with --reset-offsets of kafka-share-groups.sh or kafka-streams-groups.sh.");
       case GROUP_MISSING ->
           warning(
               "groups that have not arrived: " + names,
