@@ -87,7 +87,7 @@ usual_count() {
 
 defaults() {
   setting=([subnet]='' [user]=vagrant [ssh-port]=22 [sudo-password]=no [root-login]=no [include]='' [count]=0
-    [family]=debian [repository]=no [kubernetes-version]='')
+    [family]=debian [repository]=no [kubernetes-version]='' [hostname]='full,full,localhost' [small-root]=no [dead-mirrors]=no [cis]=no)
 }
 
 check_settings() {
@@ -103,6 +103,11 @@ check_settings() {
     has_kubernetes || die 5 "--kubernetes-version is only for hosts of the family kubernetes" "Add --kubernetes."
   fi
   [[ ${setting[family]} =~ ^(($plain)(,($plain))*|kubernetes)$ ]] || setting[repository]=yes
+  [[ ${setting[hostname]} =~ ^(full|localhost)(,(full|localhost))*$ ]] ||
+    die 5 "'${setting[hostname]}' is not a valid list for --hostname" "Write full or localhost, or several, separated by commas."
+  [[ ${setting[family]} == *rpm* || ${setting[small-root]}${setting[dead-mirrors]}${setting[cis]} != *yes* ]] ||
+    die 5 "--small-root, --dead-mirrors and --cis are only for hosts of the family rpm" "Add --family rpm."
+  [[ ${setting[cis]} = no || ${setting[root-login]} = no ]] || die 5 "--cis forbids root's login" "Leave out --root-login."
   [[ ${setting[include]} =~ ^[a-z0-9.+,-]*$ ]] || die 5 "'${setting[include]}' is not a valid list of packages" "Write package names, separated by commas."
 }
 

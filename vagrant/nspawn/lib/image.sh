@@ -8,7 +8,7 @@ packages=systemd,systemd-sysv,dbus,openssh-server,sudo,iproute2,procps,kmod,ca-c
 # data disks, and kubeadm's small tools. The tests install these packages in containers.
 declare -A family_packages=(
   [debian]='' [debian-11]='' [debian-13]='' [glibc-2.17]='' [glibc-2.28]=''
-  [rpm]=',dnf,rpm,createrepo-c,firewalld,iptables,policycoreutils,selinux-utils'
+  [rpm]=',dnf,rpm,createrepo-c,firewalld,iptables,policycoreutils,selinux-utils,libnss-myhostname'
   [kubernetes]=',containerd,runc,containernetworking-plugins,iptables,conntrack,ebtables,socat,ethtool,netcat-openbsd'
   [vm]=',linux-image-cloud-amd64,initramfs-tools,zstd,udev,chrony,python3,tzdata,nfs-kernel-server,xfsprogs,netbase,conntrack,socat,ethtool,ebtables,iptables'
 )

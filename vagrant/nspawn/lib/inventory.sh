@@ -46,9 +46,16 @@ inventory() {
     printf '  %s: {address: %s' "$node" "$(node_address "$node")"
     # A virtual machine is too slow for a broker.
     is_vm "$node" || "$2" "$node"
-    ! repository_wanted || printf ', baseline: {repositories: [{name: lab, url: "file:///srv/repo", key: %s}]}' "$(repository_key "$node")"
+    ! repository_wanted || baseline "$node"
     echo '}'
   done
+}
+
+# baseline NODE: the lab's repository; and where firewalld runs, this machine as a client.
+baseline() {
+  printf ', baseline: {repositories: [{name: lab, url: "file:///srv/repo", key: %s}]' "$(repository_key "$1")"
+  ! is_stock "$1" || printf ', firewall: open, clients: [%s]' "$(host_address 1)"
+  printf '}'
 }
 
 # The properties are for small hosts; and a broker that restarts waits 5 s instead of 9 until its former session has expired.

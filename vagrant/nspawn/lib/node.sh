@@ -10,6 +10,7 @@ node_prepare() {
   dir=$(node_dir "$1") root=$(node_dir "$1")/root
   [ ! -f "$dir/disk.img" ] || return 0
   install -d -m 0755 "$dir" "$dir/upper" "$dir/work" "$root"
+  if has_small_root "$1" && ! mountpoint -q "$root"; then small_root_mount "$1"; fi
   # Without redirect_dir a directory that came with a snapshot could not be renamed, and Kafka renames those of deleted topics.
   mountpoint -q "$root" ||
     mount -t overlay "lab-$name-$1" -o "redirect_dir=on,lowerdir=$(node_layers "$1"),upperdir=$dir/upper,workdir=$dir/work" "$root"
@@ -19,6 +20,7 @@ node_prepare() {
   node_network "$1" "$root"
   node_logins "$1" "$root"
   ! repository_wanted || node_repository "$1" "$root"
+  ! is_stock "$1" || stock_host "$1" "$root"
   is_vm "$1" || node_java "$root"
   cp "$root/etc/ssh/ssh_host_ed25519_key.pub" "$dir/host_key.pub"
   touch "$dir/made"
@@ -53,7 +55,7 @@ node_reimage() {
     cp -a --sparse=always "$dir/root$path" "$dir/kept$path"
   done
   unmount_below "$dir"
-  rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/made" "$dir/host_key.pub" "$dir/layers" "$dir/containerd" "$dir/kubelet"
+  rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/made" "$dir/host_key.pub" "$dir/layers" "$dir/containerd" "$dir/kubelet" "$dir/system.img"
   node_prepare "$node"
   for path in "$@"; do
     mkdir -p "$(dirname "$dir/root$path")"
@@ -117,7 +119,7 @@ node_logins() {
   chroot "$root" chown -R "$owner:" "$home/.ssh"
 }
 
-# Leaves one source of packages, the lab's own, all others being out of reach: switched off, for the inventory names it, and
+# Adds the lab's own source of packages, and removes those that are out of reach. It is switched off, for the inventory names it, and
 # apt takes no source twice with two keys.
 node_repository() {
   case $(node_family "$1") in
@@ -153,6 +155,7 @@ node_boot() {
   local dir pid in_group=("$here/lib/in-group") binds=(--bind-ro="$state/java:/srv/java") start=(--boot)
   dir=$(node_dir "$1")
   ! repository_wanted || binds+=(--bind-ro="$(repository_path "$(repository_family "$1")"):/srv/repo")
+  ! has_small_root "$1" || binds+=(--bind="$(system_disk "$1")"{,p1,p2})
   if is_kubernetes "$1"; then
     in_group+=(--controllers)
     mapfile -t start < <(kubernetes_start "$1")
@@ -162,7 +165,7 @@ node_boot() {
   ! ip link show "$(link "$1")" &>/dev/null || ip link delete "$(link "$1")" 2>/dev/null || true
   rm -f "$dir/pid"
   setsid "$here/lib/watch-container" "$name" "$1" "$dir/pid" "${in_group[@]}" "$(group "$1")" systemd-nspawn -q -D "$dir/root" \
-    --machine="$name-$1" --hostname="$1" --network-bridge="$(bridge)" --register=no --keep-unit \
+    --machine="$name-$1" --hostname="$(cat "$dir/root/etc/hostname")" --network-bridge="$(bridge)" --register=no --keep-unit \
     --resolv-conf=off --timezone=off --link-journal=no --console=pipe "${binds[@]}" "${start[@]}" \
     </dev/null >"$dir/console.log" 2>&1 9>&- &
   pid=$!

@@ -58,9 +58,9 @@ repository_ready() {
 repository_make() {
   local work=$2 version status=var/lib/dpkg/status wanted=("${installable[@]}")
   install -d "$work/out" "$work/debs"
-  # tc is in a package of Debian's that the image has already.
+  # tc and tar are in packages of Debian's that the image has already.
   if [ "$1" = rpm ]; then
-    status=usr/lib/debian/database/status wanted+=(iproute2)
+    status=usr/lib/debian/database/status wanted+=(iproute2 tar)
   else
     wanted+=("${installable_debian[@]}")
   fi

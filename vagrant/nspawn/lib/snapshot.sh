@@ -12,6 +12,7 @@ snapshot_make() {
   [ ! -d "$snapshot" ] || die 5 "lab '$name' already has a snapshot '$1'" "Choose another name."
   for node in "${nodes[@]}"; do
     ! is_vm "$node" || die 5 "$node is a virtual machine" "Snapshots support only containers."
+    ! has_small_root "$node" || die 5 "$node has a disk of its own" "For snapshots, leave out --small-root."
   done
   class_data_keep "${nodes[0]}"
   java_services_stop

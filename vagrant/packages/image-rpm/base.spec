@@ -38,7 +38,6 @@ A name for rpm: the files came with Debian's packages when the root image was ma
 %name_of iptables-nft 1.8.9 iptables
 %name_of sudo 1.9.13 /usr/bin/sudo
 %name_of openssh-server 9.2 /usr/sbin/sshd
-%name_of tar 1.34 /usr/bin/tar
 %name_of gzip 1.12 /usr/bin/gzip
 %name_of xz 5.4 /usr/bin/xz
 %name_of python3 3.11 /usr/bin/python3

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,10 +29,7 @@ class FirewallIT {
   @Test
   void peersAreAdmittedAndALockoutIsReverted() {
     lab.up("--family", "rpm");
-    for (String node : List.of("node1", "node2", "node3")) {
-      lab.asRoot(node, "systemctl enable --now firewalld");
-    }
-    HostsYaml inventory = lab.inventory().set("/components/baseline", "{firewall: open}");
+    HostsYaml inventory = lab.inventory();
     install(inventory).expectExit(0);
     String peer = inventory.get("/hosts/node2/address");
     String rule = "address=\"" + peer + "\" port port=\"2888\" protocol=\"tcp\" accept";

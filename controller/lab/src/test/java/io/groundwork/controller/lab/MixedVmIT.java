@@ -60,7 +60,7 @@ class MixedVmIT {
 
   @BeforeAll
   void installAll() {
-    lab.up("4", "--family", "debian,rpm,rpm,vm");
+    lab.up("4", "--family", "debian,rpm,rpm,vm", "--hostname", "full");
     prepareClient();
     assertThat(lab.asRoot(SERVER, "blkid -p /dev/vdb || echo blank")).isEqualTo("blank");
     lab.asRoot(SERVER, SWAP_FILE);

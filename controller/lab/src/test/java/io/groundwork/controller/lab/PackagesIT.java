@@ -71,7 +71,7 @@ class PackagesIT {
         lab.on(
             "node2",
             """
-            set -e; cp -r /srv/repo /tmp/repo; cd /tmp/repo
+            set -e; cp -r /srv/repo /tmp/repo; cd /tmp/repo; rm -r baseos; PATH=$PATH:/usr/lib/debian
             rpmsign --delsign socat-*.rpm >/dev/null 2>&1; createrepo_c -q .
             sudo dnf -y --repofrompath=other,/tmp/repo --repo=other --setopt=other.gpgcheck=1 \\
               --setopt=other.gpgkey=file:///srv/repo/RPM-GPG-KEY-lab install socat 2>&1\
