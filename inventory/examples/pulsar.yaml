@@ -12,8 +12,8 @@ components:
       url: "https://pkgs.k8s.io/core:/stable:/v{minor}/{format}/"
       key: "https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key"
     docker_repository:                  # has containerd for dnf and yum; not used with apt
-      url: "https://download.docker.com/linux/centos/$releasever/$basearch/stable"
-      key: "https://download.docker.com/linux/centos/gpg"
+      url: "https://download.docker.com/linux/{el}/$releasever/$basearch/stable"
+      key: "https://download.docker.com/linux/{el}/gpg"
     cluster: {}
   pulsar:
     directory: /data/pulsar               # volumes for ZooKeeper (20Gi), journal and ledgers (50Gi each)

@@ -70,14 +70,18 @@ restart_fapolicyd() {
   on node2 'setenforce 1'
 }
 
-# fapolicyd gets the rules with which EL ships it, and then those of docs/platforms.md.
+add_advised_rules() {
+  on node2 "$(grep -oE "printf 'allow[^&]*&& fagenrules --load" "$directory/output" | tail -n 1 | sed 's/\\\\/\\/')"
+  restart_fapolicyd
+}
+
+# fapolicyd gets the rules with which EL ships it, and then those that Groundwork advises.
 step_fapolicyd() {
   on node2 'cp /usr/share/fapolicyd/sample-rules/{10,20,21,30,40,41,42,70,72,95}-* /etc/fapolicyd/rules.d'
   restart_fapolicyd
-  ends_with 4 'fapolicyd runs on the node' check --limit node2
-  grep '^allow perm=any' "$vagrant/../docs/platforms.md" |
-    on node2 'cat >/etc/fapolicyd/rules.d/35-groundwork.rules; fagenrules --load'
-  restart_fapolicyd
-  ends_with 0 'fapolicyd is running' check --limit node2
+  ends_with 4 'fapolicyd runs on the node' check --limit node2 --output json
+  add_advised_rules
+  ends_with 0 'fapolicyd is running' check --limit node2 --output json
+  add_advised_rules
   groundwork restart --limit node2 --yes
 }

@@ -1,6 +1,7 @@
 package io.groundwork.agent.condition;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.ConfigurationLine;
 import java.util.List;
 import java.util.Map;
 
@@ -66,8 +67,29 @@ public record Condition(
    * Security settings that affect Groundwork.
    *
    * @param sudoInputLog the directory in which sudo records the agent's input; empty if it does not
+   * @param allowedDirectories those in which fapolicyd's rules allow everything
+   * @param unitMasks the paths of the links that mask units
+   * @param moduleRules the lines that forbid kernel modules, by the name of the module
    */
-  public record Hardening(boolean isFapolicydRunning, String sudoInputLog) {}
+  public record Hardening(
+      boolean isFapolicydRunning,
+      List<String> allowedDirectories,
+      String sudoInputLog,
+      List<String> unitMasks,
+      Map<String, List<ConfigurationLine>> moduleRules,
+      List<LinkedPrograms> linkedPrograms) {
+    /** A machine without such settings. */
+    public static final Hardening NONE =
+        new Hardening(false, List.of(), "", List.of(), Map.of(), List.of());
+  }
+
+  /**
+   * A link at or in /opt, on a machine where SELinux is enforced.
+   *
+   * @param target its real path
+   * @param type the label that the policy gives a program there, such as bin_t
+   */
+  public record LinkedPrograms(String link, String target, String type) {}
 
   /**
    * The connections of one client to a service.

@@ -124,7 +124,7 @@ public final class ConditionCollector {
         installedFirewalls.filter(new LiveView(root, commands)),
         new IncomingConnections(procFiles).all(),
         SharedLibraries.collect(procFiles, commands),
-        new HardeningDetector(procFiles).detect(),
+        new HardeningDetector(procFiles, commands).detect(),
         new FactsCollector(root, commands).mounts());
   }
 

@@ -1,27 +1,125 @@
 package io.groundwork.agent.condition;
 
 import io.groundwork.agent.condition.Condition.Hardening;
+import io.groundwork.agent.condition.Condition.LinkedPrograms;
 import io.groundwork.agent.facts.ProcFiles;
+import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.ConfigurationLine;
+import io.groundwork.agent.node.LiveView;
+import io.groundwork.agent.node.NodeView;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds security settings of a node that affect Groundwork. */
 final class HardeningDetector {
   /** With a terminal, two processes of sudo stand between sshd and the agent. */
   private static final int ANCESTORS = 3;
 
-  private final ProcFiles procFiles;
+  private static final Duration LIMIT = Duration.ofSeconds(20);
 
-  HardeningDetector(ProcFiles procFiles) {
+  /** systemd does not load a blacklisted module at a boot, although modprobe does. */
+  private static final Pattern FORBIDDEN =
+      Pattern.compile("blacklist\\s+\\S+|install\\s+\\S+\\s+(\\S*/)?(false|true)(\\s+#.*)?");
+
+  private static final Pattern ALLOWED = Pattern.compile("allow perm=any all : dir=(\\S+)");
+
+  private final ProcFiles procFiles;
+  private final CommandRunner commands;
+  private final NodeView view;
+
+  HardeningDetector(ProcFiles procFiles, CommandRunner commands) {
     this.procFiles = procFiles;
+    this.commands = commands;
+    this.view = new LiveView(procFiles.resolve("/"), commands);
   }
 
-  Hardening detect() {
+  Hardening detect() throws IOException {
     String pid = procFiles.text("/run/fapolicyd.pid");
     boolean runs =
         pid.matches("[0-9]+") && procFiles.text("/proc/" + pid + "/comm").equals("fapolicyd");
-    return new Hardening(runs, sudoInputLog());
+    return new Hardening(
+        runs, allowedDirectories(), sudoInputLog(), unitMasks(), moduleRules(), linkedPrograms());
+  }
+
+  private List<String> allowedDirectories() {
+    return procFiles.lines("/etc/fapolicyd/compiled.rules").stream()
+        .map(ALLOWED::matcher)
+        .filter(Matcher::matches)
+        .map(rule -> rule.group(1))
+        .toList();
+  }
+
+  private List<String> unitMasks() throws IOException {
+    List<String> masks = new ArrayList<>();
+    for (String directory : List.of("/etc/systemd/system", "/run/systemd/system")) {
+      for (String link : links(directory)) {
+        if (view.readLink(link).equals("/dev/null")) {
+          masks.add(link);
+        }
+      }
+    }
+    return masks;
+  }
+
+  /** Returns the links among a directory and its entries. */
+  private List<String> links(String directory) {
+    String[] names = procFiles.resolve(directory).toFile().list();
+    return Stream.concat(
+            Stream.of(directory),
+            Stream.ofNullable(names).flatMap(Stream::of).map(name -> directory + "/" + name))
+        .filter(
+            path -> path.matches("\\p{ASCII}+") && Files.isSymbolicLink(procFiles.resolve(path)))
+        .sorted()
+        .toList();
+  }
+
+  private Map<String, List<ConfigurationLine>> moduleRules() throws IOException {
+    Map<String, List<ConfigurationLine>> rules = new TreeMap<>();
+    for (String file : ConfigurationLine.files(view, "modprobe.d").values()) {
+      for (ConfigurationLine line : ConfigurationLine.read(view, file)) {
+        if (FORBIDDEN.matcher(line.text()).matches()) {
+          String module = line.text().split("\\s+", -1)[1].replace('-', '_');
+          rules.computeIfAbsent(module, name -> new ArrayList<>()).add(line);
+        }
+      }
+    }
+    return rules;
+  }
+
+  private List<LinkedPrograms> linkedPrograms() throws IOException {
+    List<LinkedPrograms> found = new ArrayList<>();
+    if (!procFiles.text("/sys/fs/selinux/enforce").equals("1")
+        || view.stat("/usr/sbin/matchpathcon") == null) {
+      return found;
+    }
+    for (String link : links("/opt")) {
+      if (Files.isDirectory(procFiles.resolve(link))) {
+        String target =
+            "/"
+                + procFiles
+                    .resolve("/")
+                    .toRealPath()
+                    .relativize(procFiles.resolve(link).toRealPath());
+        CommandResult label =
+            commands.run(LIMIT, List.of("matchpathcon", "-n", target + "/any/bin/program"));
+        // The policy has no label for some places, where files get that of their directory.
+        String[] fields = label.output().strip().split(":", -1);
+        if (label.ok() && fields.length > 2) {
+          found.add(new LinkedPrograms(link, target, fields[2]));
+        }
+      }
+    }
+    return found;
   }
 
   /**

@@ -1,20 +1,22 @@
 package io.groundwork.agent.platform;
 
+import java.util.List;
+
 /** The advice for hosts on which fapolicyd allows only the files of packages. */
 public final class Fapolicyd {
+  /** The agent is in the second one if /var is mounted noexec. */
+  public static final List<String> AGENT = List.of("/var/lib/groundwork/", "/opt/groundwork/");
+
   private Fapolicyd() {}
 
   /**
-   * Returns the advice. The number of the file puts its rules before fapolicyd's own ones that deny
-   * libraries and programs.
-   *
-   * @param services names the directories in /var/cache
+   * Returns the command that allows directories. The number of the file puts its rules before
+   * fapolicyd's own ones that deny libraries and programs.
    */
-  public static String nextStep(String services) {
-    return "Allow Groundwork's directories: write the line 'allow perm=any all : dir=DIRECTORY/' to"
-        + " /etc/fapolicyd/rules.d/35-groundwork.rules for each of /var/lib/groundwork,"
-        + " the directories in /opt (jdk, groundwork, each program) and in /var/cache ("
-        + services
-        + "). Then run: fagenrules --load && systemctl restart fapolicyd";
+  public static String allow(List<String> directories) {
+    return "printf 'allow perm=any all : dir=%s\\n' "
+        + String.join(" ", directories)
+        + " >>/etc/fapolicyd/rules.d/35-groundwork.rules"
+        + " && fagenrules --load && systemctl restart fapolicyd";
   }
 }

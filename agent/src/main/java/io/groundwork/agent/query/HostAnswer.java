@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.node.MachineLayout;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,31 @@ public sealed interface HostAnswer extends Answer {
   /** The ids that log directories have for each topic, separated by blanks. */
   record TopicIds(Map<String, String> byTopic) implements HostAnswer {}
 
-  /** {@code FILE sets VALUE} for each kernel setting that is overridden. */
-  record SysctlOverrides(Map<String, String> byKey) implements HostAnswer {}
+  /**
+   * What the repositories offer for an installation.
+   *
+   * @param versions of the packages that are installed, or would be
+   * @param unknown the packages that no repository has
+   * @param hasFailedRepository whether a repository that may have them cannot be read
+   * @param obstacle why the packages cannot be installed; null if they can
+   */
+  record PackageOffer(
+      Map<String, String> versions,
+      List<String> unknown,
+      boolean hasFailedRepository,
+      @Nullable String obstacle)
+      implements HostAnswer {
+    public static PackageOffer of(Map<String, String> versions) {
+      return new PackageOffer(versions, List.of(), false, null);
+    }
+
+    public static PackageOffer refused(String obstacle) {
+      return new PackageOffer(Map.of(), List.of(), false, obstacle);
+    }
+  }
+
+  /** The lines that give another value, for each kernel setting that is overridden. */
+  record SysctlOverrides(Map<String, List<ConfigurationLine>> byKey) implements HostAnswer {}
 
   /**
    * The state of a unit in systemd, and the activity of its main process.

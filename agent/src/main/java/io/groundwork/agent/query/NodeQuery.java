@@ -237,6 +237,9 @@ public sealed interface NodeQuery<A extends Answer>
   record SysctlOverrides(Map<String, String> settings, int timeoutMillis)
       implements OfHost<HostAnswer.SysctlOverrides> {}
 
+  /** Returns what a program prints that changes nothing. Fails unless its exit code is 0. */
+  record Output(List<String> command, int timeoutMillis) implements OfHost<Answer.Text> {}
+
   /** Returns the activity of the main process of a unit. */
   record UnitWork(String unit, int timeoutMillis) implements OfHost<HostAnswer.UnitActivity> {}
 

@@ -3,12 +3,8 @@ package io.groundwork.agent.query;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Asks whether a node can get something from outside, without getting it. Fails permanently if it
- * cannot; another failure means that this is unknown.
- */
-public sealed interface SourceQuery
-    extends NodeQuery<Answer.Text>, NodeQuery.ReadOnly<Answer.Text> {
+/** Asks whether a node can get something from outside, without getting it. */
+public sealed interface SourceQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.ReadOnly<A> {
 
   /**
    * Tries the installation of the packages that the node does not have yet.
@@ -18,7 +14,7 @@ public sealed interface SourceQuery
    */
   record PackageTrial(
       Map<String, String> versions, List<PlannedRepository> repositories, int timeoutMillis)
-      implements SourceQuery {
+      implements SourceQuery<HostAnswer.PackageOffer> {
     public PackageTrial {
       repositories = List.copyOf(repositories);
     }
@@ -29,11 +25,12 @@ public sealed interface SourceQuery
       String name, String url, String key, List<String> suites, List<String> components) {}
 
   /**
-   * Looks for images in containerd, and then in their registries.
+   * Looks for images in containerd, and then in their registries. Fails permanently if one is
+   * missing; another failure means that this is unknown.
    *
    * @param images complete names, with a registry, and with a tag or a digest
    */
-  record ImageSearch(List<String> images, int timeoutMillis) implements SourceQuery {
+  record ImageSearch(List<String> images, int timeoutMillis) implements SourceQuery<Answer.Text> {
     public ImageSearch {
       images = List.copyOf(images);
     }

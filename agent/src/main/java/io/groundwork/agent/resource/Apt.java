@@ -4,6 +4,7 @@ import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.packages.PackageRecord;
 import io.groundwork.agent.resource.packages.PackageVersion;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Changes packages with apt on Debian and Ubuntu. It never prompts, and keeps changed configuration
@@ -36,6 +38,9 @@ final class Apt implements PackageTool {
   @Override
   public void install(Node node, List<Wanted> packages, PackageRecord record) throws IOException {
     Selection selection = select(node, packages, () -> update(node));
+    if (selection.offer().obstacle() != null) {
+      throw new IOException(selection.offer().obstacle());
+    }
     List<String> argv = selection.arguments();
     List<String> names = packages.stream().map(Wanted::name).toList();
     CommandResult commandResult = runTransaction(node, argv, names, record);
@@ -53,12 +58,16 @@ final class Apt implements PackageTool {
   }
 
   @Override
-  public void simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
+  public PackageOffer simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
       throws IOException {
-    List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
-    argv.addAll(select(commands, packages, () -> updateLists(commands)).arguments());
-    AptGet.check(
-        AptGet.run(commands, AptGet.QUERY, argv), "apt-get install " + Wanted.describe(packages));
+    Selection selection = select(commands, packages, () -> updateLists(commands));
+    if (selection.offer().obstacle() == null) {
+      List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
+      argv.addAll(selection.arguments());
+      AptGet.check(
+          AptGet.run(commands, AptGet.QUERY, argv), "apt-get install " + Wanted.describe(packages));
+    }
+    return selection.offer();
   }
 
   /**
@@ -66,7 +75,7 @@ final class Apt implements PackageTool {
    *
    * @param isUpdated whether the package lists were updated to find them
    */
-  private record Selection(List<String> arguments, boolean isUpdated) {}
+  private record Selection(List<String> arguments, boolean isUpdated, PackageOffer offer) {}
 
   /** Updates the package lists, and returns apt's output. */
   private interface ListUpdate {
@@ -91,14 +100,13 @@ final class Apt implements PackageTool {
       update = lists.run();
       candidates = candidates(node, packages);
     }
-    refuseUnknown(node, packages, candidates, update);
     List<String> argv = new ArrayList<>(INSTALL);
     if (packages.stream().anyMatch(wanted -> !wanted.version().isEmpty())) {
       // An upgrade that was given up leaves a newer kubeadm behind.
       argv.add(1, "--allow-downgrades");
     }
-    candidates.forEach((w, v) -> argv.add(v.isEmpty() ? w.name() : w.name() + "=" + v));
-    return new Selection(argv, !update.isEmpty());
+    candidates.forEach((w, v) -> argv.add(w.version().isEmpty() ? w.name() : w.name() + "=" + v));
+    return new Selection(argv, !update.isEmpty(), offer(node, packages, candidates, update));
   }
 
   private static CommandResult runTransaction(
@@ -121,9 +129,7 @@ final class Apt implements PackageTool {
         AptGet.run(node, AptGet.CHANGE, argv), "apt-get remove " + String.join(" ", names));
   }
 
-  /**
-   * Returns the version to install for each package that apt knows; empty if any version is right.
-   */
+  /** Returns the newest fitting version of each package that apt knows. */
   private static Map<Wanted, String> candidates(CommandRunner node, List<Wanted> packages)
       throws IOException {
     Map<String, List<String>> known = known(node, packages);
@@ -133,7 +139,7 @@ final class Apt implements PackageTool {
       versions.stream()
           .filter(v -> PackageVersion.matches(v, one.version()))
           .findFirst()
-          .ifPresent(v -> candidates.put(one, one.version().isEmpty() ? "" : v));
+          .ifPresent(v -> candidates.put(one, v));
     }
     return candidates;
   }
@@ -153,15 +159,16 @@ final class Apt implements PackageTool {
     return known;
   }
 
-  private static void refuseUnknown(
+  private static PackageOffer offer(
       CommandRunner node, List<Wanted> packages, Map<Wanted, String> candidates, String update)
       throws IOException {
     List<Wanted> unknown = packages.stream().filter(w -> !candidates.containsKey(w)).toList();
     if (unknown.isEmpty()) {
-      return;
+      Map<String, String> versions = new TreeMap<>();
+      candidates.forEach((wanted, version) -> versions.put(wanted.name(), version));
+      return PackageOffer.of(versions);
     }
-    throw new IOException(
-        PackageTool.unknown(unknown, known(node, unknown)) + AptGet.failures(update));
+    return PackageTool.unknown(unknown, known(node, unknown), AptGet.failures(update));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.packages.PackageRecord;
 import java.io.IOException;
@@ -48,16 +49,19 @@ interface PackageTool {
   /**
    * Works out an installation without carrying it out. It may update the repositories' metadata.
    *
-   * @throws IOException if the packages could not be installed
+   * @throws IOException if the repositories have the packages, but they could not be installed
    */
-  void simulate(NodeView node, CommandRunner commands, List<Wanted> packages) throws IOException;
+  PackageOffer simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
+      throws IOException;
 
   /**
-   * Returns the message for packages that no repository has.
+   * Returns the answer for packages that no repository has.
    *
    * @param versions that the repositories have instead, by the name of the package
+   * @param failures the clause about repositories that cannot be read; empty if there are none
    */
-  static String unknown(List<Wanted> packages, Map<String, List<String>> versions) {
+  static PackageOffer unknown(
+      List<Wanted> packages, Map<String, List<String>> versions, String failures) {
     StringBuilder text =
         new StringBuilder("no repository of this node has ").append(Wanted.describe(packages));
     versions.forEach(
@@ -66,7 +70,11 @@ interface PackageTool {
                 .append(name)
                 .append(": ")
                 .append(String.join(", ", new TreeSet<>(all))));
-    return text.toString();
+    return new PackageOffer(
+        Map.of(),
+        packages.stream().map(Wanted::name).toList(),
+        !failures.isEmpty(),
+        text + failures);
   }
 
   /** Removes the packages in one transaction. Configuration and data are kept. */

@@ -7,10 +7,12 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.node.RpmHolds;
 import io.groundwork.agent.node.TransactionTable;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.packages.ExcludeOption;
 import io.groundwork.agent.resource.packages.PackageRecord;
+import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +21,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -42,11 +46,13 @@ final class Rpm implements PackageTool {
           "No match for argument|Unable to find a match|No package .* available"
               + "|All matches were filtered out");
 
-  private static final Pattern FAILURE =
+  private static final Pattern DEAD =
       Pattern.compile(
-          "(Failed to download metadata|Errors during downloading|Cannot (download|retrieve|find)"
-              + "|Curl error|\\[Errno |Status code: |Ignoring repositories|GPG|Public key|NOKEY"
-              + "|Failure: |failure: ).*");
+          "Failed to download metadata|Errors during downloading|Cannot (download|retrieve|find)"
+              + "|Could not (retrieve mirrorlist|get metalink)|[Cc]url(#| error)|\\[Errno "
+              + "|Status code: |Ignoring repositories|[Ff]ailure: ");
+  private static final Pattern FAILURE =
+      Pattern.compile(DEAD.pattern() + "|GPG|Public key|NOKEY|Expired on");
 
   /** Matches a missing signature, as opposed to a signature by another key. */
   private static final Pattern UNSIGNED =
@@ -71,6 +77,9 @@ final class Rpm implements PackageTool {
       check(run(node, REFRESH, List.of("clean", "expire-cache")), tool + " clean expire-cache");
       commandResult = runTransaction(node, install, names, record);
     }
+    if (!commandResult.ok() && removeExpiredKey(node, commandResult.output(), record)) {
+      commandResult = runTransaction(node, install, names, record);
+    }
     String words = Wanted.describe(packages);
     if (isUnknown(commandResult)) {
       throw new IOException(
@@ -81,6 +90,29 @@ final class Rpm implements PackageTool {
     }
     check(commandResult, tool + " install " + words);
     downgrade(node, packages, commandResult.output(), record);
+  }
+
+  /**
+   * Removes an expired key that Groundwork has imported, so that dnf gets it again. rpm never
+   * replaces a key whose life was extended.
+   *
+   * @return whether the transaction has failed for such a key
+   */
+  private static boolean removeExpiredKey(Node node, String output, PackageRecord record)
+      throws IOException {
+    Optional<String> key = RpmOutput.expiredKey(output);
+    if (key.isEmpty()) {
+      return false;
+    }
+    List<String> remove = List.of("rpm", "-e", "--allmatches", "gpg-pubkey-" + key.get());
+    if (!record.keys().contains(key.get())) {
+      throw new IOException(
+          "a signing key that Groundwork has not imported has expired; run '"
+              + String.join(" ", remove)
+              + "', so that the next run gets the repository's present key");
+    }
+    CheckedCommand.run(node, remove);
+    return true;
   }
 
   /** Ignores the excludes that hold packages, since the version is given instead. */
@@ -101,9 +133,11 @@ final class Rpm implements PackageTool {
 
   /** Fetches the metadata first, because --assumeno would also decline the repositories' keys. */
   @Override
-  public void simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
+  public PackageOffer simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
       throws IOException {
     String fetched = run(commands, REFRESH, List.of("makecache")).output();
+    String failures =
+        DEAD.matcher(fetched).find() ? "; these repositories failed: " + brief(fetched) : "";
     List<String> argv = arguments(node, "install", packages);
     argv.add(0, "--assumeno");
     CommandResult result = run(commands, REFRESH, argv);
@@ -113,13 +147,17 @@ final class Rpm implements PackageTool {
           new ArrayList<>(List.of("--disableexcludes=all", "--showduplicates", "list"));
       unknown.forEach(one -> list.add(one.name()));
       String versions = run(commands, REFRESH, list).output();
-      throw new IOException(
-          PackageTool.unknown(unknown, RpmOutput.versions(versions))
-              + (FAILURE.matcher(fetched).find() ? "; " + brief(fetched) : ""));
+      return PackageTool.unknown(unknown, RpmOutput.versions(versions), failures);
     }
-    if (!result.output().contains("Transaction Summary")) {
-      check(result, tool + " install " + Wanted.describe(packages));
+    if (!result.ok() && !result.output().contains("Transaction Summary")) {
+      String obstacle = tool + " install " + Wanted.describe(packages) + " failed: ";
+      return new PackageOffer(
+          Map.of(),
+          List.of(),
+          !failures.isEmpty(),
+          obstacle + RpmOutput.problem(result.output()).orElse(brief(result.output())) + failures);
     }
+    return PackageOffer.of(RpmOutput.plannedVersions(result.output()));
   }
 
   /** Installs the versions that yum, unlike dnf, has passed over because newer ones are there. */

@@ -3,7 +3,9 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.resource.Packages.Wanted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -13,7 +15,38 @@ final class RpmOutput {
   private static final Pattern LISTED =
       Pattern.compile("(?m)^(\\S+)\\.\\w+\\s+((?:\\d+:)?\\d\\S*-\\S+)\\s");
 
+  /** A row of a transaction: name, processor, version. */
+  private static final Pattern PLANNED =
+      Pattern.compile("(?m)^ (\\S+)\\s+\\w+\\s+((?:\\d+:)?\\d\\S*-\\S+)\\s");
+
+  private static final Pattern PROBLEM = Pattern.compile("(?m)^ Problem.*(\n +.*){0,10}");
+
+  /** Only rpm with Sequoia, as in EL10, looks at the expiry of a key. */
+  private static final Pattern EXPIRED =
+      Pattern.compile("using certificate \\p{XDigit}{32}(\\p{XDigit}{8}).*\\R.* is not alive");
+
   private RpmOutput() {}
+
+  /** Returns the versions that a transaction would install, by the name of the package. */
+  static Map<String, String> plannedVersions(String output) {
+    Map<String, String> versions = new TreeMap<>();
+    PLANNED.matcher(output).results().forEach(row -> versions.put(row.group(1), row.group(2)));
+    return versions;
+  }
+
+  /** Returns what dnf says about a conflict or a missing dependency. */
+  static Optional<String> problem(String output) {
+    return PROBLEM.matcher(output).results().findFirst().map(found -> found.group().strip());
+  }
+
+  /** Returns the short id of an imported key that has expired. */
+  static Optional<String> expiredKey(String output) {
+    return EXPIRED
+        .matcher(output)
+        .results()
+        .findFirst()
+        .map(key -> key.group(1).toLowerCase(Locale.ROOT));
+  }
 
   /** Returns the packages that an installation did not find; all, if it does not name them. */
   static List<Wanted> unknown(String output, List<Wanted> packages) {

@@ -1,10 +1,13 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PackageState;
+import io.groundwork.agent.node.RpmHolds;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
 import io.groundwork.agent.resource.Packages.Wanted;
@@ -17,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -60,16 +64,20 @@ public final class TrialInstallation {
                           new Wanted(each.getKey(), each.getValue(), !each.getValue().isEmpty()))
                   .filter(wanted -> state.installed().stream().noneMatch(wanted::isMetBy))
                   .toList();
+      Map<String, String> versions = new TreeMap<>();
+      state.installed().forEach(each -> versions.put(each.name(), each.version()));
       if (missing.isEmpty()) {
-        return new Answer.Text("all packages are installed");
+        return PackageOffer.of(versions);
       }
       if (state.manager().isEmpty()) {
-        return new Answer.Failure("this system has neither apt, dnf nor yum", true);
+        return PackageOffer.refused("this system has neither apt, dnf nor yum");
       }
       Path work = Files.createTempDirectory(root.resolve("var/tmp"), "groundwork-packages");
       try {
         copySettings(state.manager(), work);
-        return simulate(state.manager(), work, query.repositories(), missing);
+        PackageOffer offer = simulate(state.manager(), work, query.repositories(), missing);
+        versions.putAll(offer.versions());
+        return offer.obstacle() == null ? PackageOffer.of(versions) : offer;
       } finally {
         delete(work);
       }
@@ -89,11 +97,20 @@ public final class TrialInstallation {
       copyFiles(root.resolve("var/lib/apt/lists"), work.resolve("lists"));
       Files.writeString(work.resolve("apt.conf"), APT_CONF.formatted(work));
     } else {
-      copyFiles(root.resolve("etc/yum.repos.d"), work.resolve("sources"));
+      String directories = "/etc/yum.repos.d /etc/yum/repos.d /etc/distro.repos.d";
+      for (ConfigurationLine line :
+          ConfigurationLine.read(view, RpmHolds.configurationFile(manager))) {
+        if (line.text().matches("reposdir\\s*=\\s*/.*")) {
+          directories = line.text().split("=", 2)[1].strip();
+        }
+      }
+      for (String directory : directories.split("[\\s,]+", -1)) {
+        copyFiles(root.resolve("./" + directory), work.resolve("sources"));
+      }
     }
   }
 
-  private Answer simulate(
+  private PackageOffer simulate(
       String manager, Path work, List<PlannedRepository> repositories, List<Wanted> missing) {
     CommandRunner isolated = (limit, argv) -> commands.run(limit, withDirectory(argv, work));
     try {
@@ -101,10 +118,9 @@ public final class TrialInstallation {
         new Repository(each.name(), each.url(), each.key(), each.suites(), each.components())
             .writeCopy(manager, work.resolve("sources"), work, commands);
       }
-      PackageTool.of(manager).simulate(view, isolated, missing);
-      return new Answer.Text("the repositories have " + Wanted.describe(missing));
+      return PackageTool.of(manager).simulate(view, isolated, missing);
     } catch (IOException e) {
-      return new Answer.Failure(ResourceErrors.describe(e), true);
+      return PackageOffer.refused(ResourceErrors.describe(e));
     }
   }
 
@@ -134,7 +150,11 @@ public final class TrialInstallation {
     }
     try (Stream<Path> files = Files.list(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+            file,
+            to.resolve(file.getFileName()),
+            StandardCopyOption.COPY_ATTRIBUTES,
+            StandardCopyOption.REPLACE_EXISTING);
       }
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class TrialInstallationTest {
         new TrialInstallation(root, this::apt)
             .answer(new PackageTrial(Map.of("conntrack", ""), List.of(planned), 1000));
 
-    assertThat(answer).isEqualTo(new Answer.Text("the repositories have conntrack"));
+    assertThat(answer).isEqualTo(PackageOffer.of(Map.of("conntrack", "1.4")));
     assertThat(withOwnDirectory).anyMatch(line -> line.contains(" --simulate "));
     assertThat(temporary).isEmptyDirectory();
   }

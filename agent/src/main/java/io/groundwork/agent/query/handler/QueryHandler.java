@@ -4,6 +4,7 @@ import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
 import io.groundwork.agent.former.FormerQueries;
 import io.groundwork.agent.guard.Confirmation;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
@@ -91,6 +92,7 @@ public final class QueryHandler implements AutoCloseable {
         q -> new FormerProcessFinder(ROOT, new SystemCommands()).answer());
     on(FormerQuery.class, q -> new FormerQueries(ROOT).answer(q));
     on(NodeQuery.ExitCode.class, q -> exitCode(q));
+    on(NodeQuery.Output.class, q -> output(q));
     on(NodeQuery.KubeadmPreflight.class, q -> KubeadmPreflightQuery.ask(q));
     on(
         SourceQuery.PackageTrial.class,
@@ -135,6 +137,18 @@ public final class QueryHandler implements AutoCloseable {
     try {
       Duration limit = Duration.ofMillis(query.timeoutMillis());
       return new Answer.Numeric(new SystemCommands().run(limit, query.command()).exitCode());
+    } catch (IOException e) {
+      return new Answer.Failure(String.valueOf(e.getMessage()), false);
+    }
+  }
+
+  private static Answer output(NodeQuery.Output query) {
+    try {
+      CommandResult result =
+          new SystemCommands().run(Duration.ofMillis(query.timeoutMillis()), query.command());
+      return result.ok()
+          ? new Answer.Text(result.output())
+          : new Answer.Failure(result.output(), true);
     } catch (IOException e) {
       return new Answer.Failure(String.valueOf(e.getMessage()), false);
     }

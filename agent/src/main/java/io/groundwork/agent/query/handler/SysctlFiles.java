@@ -1,7 +1,6 @@
 package io.groundwork.agent.query.handler;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
@@ -10,12 +9,13 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,17 +24,14 @@ import java.util.regex.Pattern;
  * {@code sysctl --system} reads /etc/sysctl.conf after all of them.
  */
 final class SysctlFiles {
-  /** Of files with the same name, only the one in the first of these directories is read. */
-  private static final List<String> DIRECTORIES =
-      List.of(
-          "/etc/sysctl.d",
-          "/run/sysctl.d",
-          "/usr/local/lib/sysctl.d",
-          "/usr/lib/sysctl.d",
-          "/lib/sysctl.d");
-
   private static final String LAST = "/etc/sysctl.conf";
-  private static final int MOST = 1 << 20;
+
+  /** A setting, followed by its other names. */
+  private static final List<String> FORWARDING =
+      List.of("net.ipv4.ip_forward", "net.ipv4.conf.all.forwarding", "net.ipv4.conf.*.forwarding");
+
+  /** Overrides it for the interfaces that appear later, such as those of pods. */
+  private static final String DEFAULT_FORWARDING = "net.ipv4.conf.default.forwarding";
 
   /** A dash before the key only means that errors are ignored. */
   private static final Pattern ASSIGNMENT =
@@ -47,59 +44,66 @@ final class SysctlFiles {
   }
 
   Answer answer(NodeQuery.SysctlOverrides query) {
-    Map<String, String> overrides = new TreeMap<>();
+    Map<String, List<ConfigurationLine>> overrides = new TreeMap<>();
     try {
-      SortedMap<String, String> files = files();
+      SortedMap<String, String> files = ConfigurationLine.files(view, "sysctl.d");
       for (Map.Entry<String, String> setting : query.settings().entrySet()) {
         Sysctl ours = new Sysctl(setting.getKey(), setting.getValue());
-        String name = ours.file().substring(ours.file().lastIndexOf('/') + 1);
-        List<String> later = new ArrayList<>(files.tailMap(name + '\0').values());
-        later.add(LAST);
-        for (String file : later) {
-          for (String value : values(file, ours.key())) {
-            if (value.equals(normal(ours.value()))) {
-              overrides.remove(ours.key());
-            } else {
-              overrides.put(ours.key(), file + " sets " + value);
-            }
-          }
-        }
+        overrides.put(ours.key(), overriding(ours, linesAfter(ours.file(), files)));
       }
     } catch (IOException e) {
       return new Answer.Failure(ResourceErrors.describe(e), false);
     }
+    overrides.values().removeIf(List::isEmpty);
     return new HostAnswer.SysctlOverrides(overrides);
   }
 
-  /** Returns the paths by the names of the files. */
-  private SortedMap<String, String> files() throws IOException {
-    SortedMap<String, String> files = new TreeMap<>();
-    for (String directory : DIRECTORIES) {
-      for (String name : view.stat(directory) == null ? List.<String>of() : view.list(directory)) {
-        if (name.endsWith(".conf") && !name.startsWith(".")) {
-          files.putIfAbsent(name, directory + "/" + name);
+  private List<ConfigurationLine> linesAfter(String ours, SortedMap<String, String> files)
+      throws IOException {
+    List<ConfigurationLine> lines = new ArrayList<>();
+    for (String file : files.tailMap(ours.substring(ours.lastIndexOf('/') + 1) + '\0').values()) {
+      PathStatus status = view.stat(file);
+      boolean isLast =
+          status != null
+              && status.isLink()
+              && Path.of(file)
+                  .resolveSibling(view.readLink(file))
+                  .normalize()
+                  .equals(Path.of(LAST));
+      if (!isLast) {
+        lines.addAll(ConfigurationLine.read(view, file));
+      }
+    }
+    lines.addAll(ConfigurationLine.read(view, LAST));
+    return lines;
+  }
+
+  /** Returns all lines that must go, not only the last: the one before it would count then. */
+  private static List<ConfigurationLine> overriding(Sysctl ours, List<ConfigurationLine> later) {
+    boolean isForwarding = FORWARDING.contains(dotted(ours.key()));
+    List<ConfigurationLine> found =
+        differing(isForwarding ? FORWARDING : List.of(dotted(ours.key())), ours.value(), later);
+    if (isForwarding) {
+      found.addAll(differing(List.of(DEFAULT_FORWARDING), ours.value(), later));
+    }
+    return found;
+  }
+
+  /** Returns the assignments to these keys after the last one with the wanted value. */
+  private static List<ConfigurationLine> differing(
+      List<String> keys, String value, List<ConfigurationLine> lines) {
+    List<ConfigurationLine> found = new ArrayList<>();
+    for (ConfigurationLine line : lines) {
+      Matcher assignment = ASSIGNMENT.matcher(line.text());
+      if (assignment.matches() && keys.contains(dotted(assignment.group("key")))) {
+        if (normal(assignment.group("value")).equals(normal(value))) {
+          found.clear();
+        } else {
+          found.add(line);
         }
       }
     }
-    return files;
-  }
-
-  /** Returns the values that a file gives a key, in their order. */
-  private List<String> values(String file, String key) throws IOException {
-    PathStatus status = view.stat(file);
-    if (status == null || (status.isLink() && view.readLink(file).equals("/dev/null"))) {
-      return List.of();
-    }
-    try {
-      return new String(view.read(file, MOST), UTF_8)
-          .lines()
-          .map(ASSIGNMENT::matcher)
-          .filter(line -> line.matches() && dotted(line.group("key")).equals(dotted(key)))
-          .map(line -> normal(line.group("value")))
-          .toList();
-    } catch (NoSuchFileException e) {
-      return List.of(); // a link without its target
-    }
+    return found;
   }
 
   /** A key can be written with dots or with slashes. */

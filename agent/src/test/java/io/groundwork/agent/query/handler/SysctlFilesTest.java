@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import static io.groundwork.agent.TestFiles.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
@@ -11,6 +12,8 @@ import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,11 +23,11 @@ class SysctlFilesTest {
 
   @TempDir Path root;
 
-  private Map<String, String> overrides() {
+  private List<ConfigurationLine> overrides() {
     Answer answer =
         new SysctlFiles(new LiveView(root, new SystemCommands()))
             .answer(new NodeQuery.SysctlOverrides(Map.of(KEY, "1"), 1000));
-    return ((HostAnswer.SysctlOverrides) answer).byKey();
+    return ((HostAnswer.SysctlOverrides) answer).byKey().getOrDefault(KEY, List.of());
   }
 
   @Test
@@ -35,7 +38,9 @@ class SysctlFilesTest {
     assertThat(overrides()).isEmpty();
 
     put(root, "/usr/lib/sysctl.d/95-vendor.conf", " -net/ipv4/ip_forward=0\n");
-    assertThat(overrides()).containsEntry(KEY, "/usr/lib/sysctl.d/95-vendor.conf sets 0");
+    assertThat(overrides())
+        .extracting(ConfigurationLine::file)
+        .containsExactly("/usr/lib/sysctl.d/95-vendor.conf");
   }
 
   @Test
@@ -55,6 +60,22 @@ class SysctlFilesTest {
     assertThat(overrides()).isEmpty();
 
     put(root, "/etc/sysctl.conf", KEY + " = 0\n");
-    assertThat(overrides()).containsEntry(KEY, "/etc/sysctl.conf sets 0");
+    assertThat(overrides()).extracting(ConfigurationLine::file).containsExactly("/etc/sysctl.conf");
+  }
+
+  @Test
+  void oneCommandRemovesEveryLineThatEndsForwardingUnderAnyName() throws IOException {
+    put(
+        root,
+        "/etc/sysctl.d/stig.conf",
+        "vm.swappiness=1\nnet.ipv4.conf.all.forwarding = 0\nnet.ipv4.conf.default.forwarding = 0\n");
+    put(root, "/etc/sysctl.conf", KEY + "=0\n");
+    assertThat(overrides()).hasSize(3);
+
+    String command = ConfigurationLine.commentOut(overrides()).replace("/etc/", root + "/etc/");
+    new SystemCommands().run(Duration.ofMinutes(1), List.of("sh", "-c", command));
+
+    assertThat(overrides()).isEmpty();
+    assertThat(root.resolve("etc/sysctl.d/stig.conf")).content().startsWith("vm.swappiness=1\n");
   }
 }

@@ -54,7 +54,7 @@ public final class CheckCommand extends HostCommand {
                 new Checked(
                     hosts,
                     Stream.concat(
-                            checks.conditions(hosts, diskSpeed).stream(),
+                            checks.conditions(hosts, diskSpeed, machinesFit).stream(),
                             new DownloadChecks(context).all(hosts, machinesFit).stream())
                         .toList()));
     if (context.report(checked.findings()) && machinesFit) {

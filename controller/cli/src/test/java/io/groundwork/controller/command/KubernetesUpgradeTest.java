@@ -8,7 +8,6 @@ import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
-import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.UpgradeRecord;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.agent.resource.drift.Drift;
@@ -198,9 +197,8 @@ class KubernetesUpgradeTest {
   @Test
   void aRepositoryWithoutTheVersionStopsTheRunBeforeAnyChange() {
     needsAll();
-    kubernetes.answers.put(
-        SourceQuery.PackageTrial.class,
-        new Answer.Failure("no repository of this node has kubeadm 1.34.3", true));
+    scenario.nodes.get("w1").packages =
+        HostAnswer.PackageOffer.refused("no repository of this node has kubeadm 1.34.3");
 
     install(3);
 

@@ -2,6 +2,7 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -131,12 +133,15 @@ class LiveChecksTest {
   @ParameterizedTest
   @ValueSource(strings = {"check", "plan", "install", "verify"})
   void aKernelSettingThatIsLostAtTheNextBootIsAWarning(String command) {
-    node.sysctlOverrides = Map.of("vm.swappiness", "/etc/sysctl.conf sets 60");
+    node.sysctlOverrides =
+        Map.of(
+            "vm.swappiness",
+            List.of(new ConfigurationLine("/etc/sysctl.conf", 1, "vm.swappiness=60")));
 
     assertThat(run(command)).isZero();
     assertThat(scenario.events(Finding.class))
         .extracting(Finding::seen)
-        .contains("vm.swappiness must be 1, but /etc/sysctl.conf sets 60");
+        .contains("vm.swappiness must be 1, but /etc/sysctl.conf has 'vm.swappiness=60'");
   }
 
   @Test

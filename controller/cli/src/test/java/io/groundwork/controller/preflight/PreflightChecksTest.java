@@ -66,12 +66,15 @@ class PreflightChecksTest {
   }
 
   @Test
-  void fapolicydAndAnInputLogOfSudoAreWarnings() {
-    conditions.get("node2").hardening(new Condition.Hardening(true, "/var/log/sudo-io/00/00/03"));
+  void anInputLogOfSudoIsAWarning() {
+    conditions
+        .get("node2")
+        .hardening(
+            new Condition.Hardening(
+                false, List.of(), "/var/log/sudo-io/00/00/03", List.of(), Map.of(), List.of()));
 
     assertThat(findings())
         .containsExactly(
-            "W node2 fapolicyd: fapolicyd is running",
             "W node2 sudo-log: sudo records its input (log_input), now in /var/log/sudo-io/00/00/03");
   }
 

@@ -69,8 +69,18 @@ public interface Component {
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {}
 
   /**
-   * Asks a host whether it can get what the component needs from outside, such as packages and
-   * images. Runs together with {@link #preflightConditions}.
+   * Returns the packages, units and kernel modules that the review checks. It is also asked after
+   * {@link #preflight} has found errors.
+   *
+   * @param host has the component
+   */
+  default Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return Prerequisites.ofUnits();
+  }
+
+  /**
+   * Asks a host whether it can get what else the component needs from outside, such as images. Runs
+   * together with {@link #preflightConditions}.
    *
    * @param host has the component
    */

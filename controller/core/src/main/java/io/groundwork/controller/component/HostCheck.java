@@ -1,6 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Refusal;
@@ -33,6 +34,12 @@ public record HostCheck(Findings findings, String host, String name) {
   /** Reports damage that only the advice repairs. */
   public void error(String seen, String why, Advice advice) {
     findings.add(Finding.error(host, name, seen, why, advice));
+  }
+
+  /** Reports an obstacle that a shell command on the host removes. */
+  public void obstacle(Level level, String seen, String why, String command) {
+    Advice advice = Advice.of(AdviceStep.HostTask.RUN_AS_ROOT.on(host, command));
+    findings.add(Finding.error(host, name, seen, why, advice).withLevel(level));
   }
 
   /** Reports a refusal as an error. */

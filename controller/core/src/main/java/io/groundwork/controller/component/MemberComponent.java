@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A component whose members run as the unit NAME.service. Encryption, metrics and the care of hosts
- * ask it what it is. No method has a default, so that a new service cannot be forgotten.
+ * ask it what it is. None of its own methods has a default, so that a new service cannot be
+ * forgotten.
  */
 public interface MemberComponent extends ClusteredComponent {
   /** All of them in the order of their names, only for what this interface declares. */
@@ -21,6 +22,11 @@ public interface MemberComponent extends ClusteredComponent {
 
   /** Their names. */
   List<String> NAMES = ALL.stream().map(each -> each.schema().name()).toList();
+
+  @Override
+  default Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return Prerequisites.ofUnits(schema().name() + ".service");
+  }
 
   /** Checks whether a cluster has one or three members, however many machines there are. */
   boolean isQuorum();

@@ -1,25 +1,15 @@
 package io.groundwork.controller.preflight;
 
 import io.groundwork.agent.condition.Condition.Hardening;
-import io.groundwork.agent.platform.Fapolicyd;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
-import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.inventory.Host;
 
-/** Warns of security settings that block the installed programs or record secrets. */
+/** Warns of security settings that record secrets. */
 final class HardeningChecks {
   private HardeningChecks() {}
 
   static void check(Host host, Hardening hardening, Findings findings) {
-    if (hardening.isFapolicydRunning()) {
-      new HostCheck(findings, host.name(), "fapolicyd")
-          .warning(
-              "fapolicyd is running",
-              "unless its rules allow them, it blocks programs, libraries and jars that no package"
-                  + " has installed",
-              Fapolicyd.nextStep(String.join(", ", MemberComponent.NAMES)));
-    }
     if (!hardening.sudoInputLog().isEmpty()) {
       new HostCheck(findings, host.name(), "sudo-log")
           .warning(

@@ -54,7 +54,8 @@ public sealed interface AdviceStep {
   /**
    * Work on a host that Groundwork cannot do.
    *
-   * @param subject the directory or unit; null if the task concerns the whole machine
+   * @param subject the directory, unit or shell command; null if the task concerns the whole
+   *     machine
    */
   record OnHost(String host, HostTask task, @Nullable String subject) implements AdviceStep {
     @Override
@@ -71,6 +72,7 @@ public sealed interface AdviceStep {
     REPLACE_DISK("replace the disk of %2$s on %1$s"),
     ENLARGE_DISK("make room on the disk of %2$s on %1$s"),
     RESTORE_DATA("put all files of %2$s back on %1$s"),
+    RUN_AS_ROOT("run \"%2$s\" as root on %1$s"),
     STOP_UNIT("stop %2$s on %1$s");
 
     private final String pattern;

@@ -79,7 +79,9 @@ final class RootFailure extends SessionException {
           "agent did not start",
           "fapolicyd runs on the node, and blocks programs that no package has installed"
               + quoted("", log.replace(BootstrapScripts.FAPOLICYD, "")),
-          Fapolicyd.nextStep("one for each role"));
+          "Run \""
+              + Fapolicyd.allow(Fapolicyd.AGENT)
+              + "\" as root on the host. Then groundwork check names the rules for its services.");
     }
     if (exit != null && exit == CANNOT_EXECUTE && text.contains("env: permission denied")) {
       return of(sshTarget, "agent cannot be run", "root's shell cannot run programs", NEXT_NOEXEC);

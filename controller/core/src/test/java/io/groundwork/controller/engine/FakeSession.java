@@ -7,10 +7,12 @@ import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
@@ -62,7 +64,9 @@ public final class FakeSession implements Session {
   public FactsBuilder facts;
   public List<Answer.Disk> disks = List.of();
   public String diskContents = "";
-  public Map<String, String> sysctlOverrides = Map.of();
+  public Map<String, List<ConfigurationLine>> sysctlOverrides = Map.of();
+  public Condition.Hardening hardening = Condition.Hardening.NONE;
+  public HostAnswer.PackageOffer packages = HostAnswer.PackageOffer.of(Map.of());
 
   public Function<NodeQuery<?>, Answer> answers =
       query -> {
@@ -224,6 +228,9 @@ public final class FakeSession implements Session {
     if (query instanceof NodeQuery.DiskUsage) {
       return new Answer.Disks(disks);
     }
+    if (query instanceof SourceQuery.PackageTrial) {
+      return packages;
+    }
     if (query instanceof NodeQuery.SysctlOverrides) {
       return new HostAnswer.SysctlOverrides(sysctlOverrides);
     }
@@ -262,7 +269,7 @@ public final class FakeSession implements Session {
     journal.add(name + " gather conditions");
     Map<String, String> addresses = new LinkedHashMap<>();
     conditionRequest.names().forEach(each -> addresses.put(each, ADDRESS));
-    return new ConditionBuilder(name, ADDRESS, addresses).build();
+    return new ConditionBuilder(name, ADDRESS, addresses).hardening(hardening).build();
   }
 
   @Override

@@ -89,7 +89,7 @@ class KubernetesRepositoriesIT {
         "node1",
         kubernetes
             + """
-            d=/srv/download.docker.com/linux/centos; mkdir -p $d/9/$(uname -m)
+            d=/srv/download.docker.com/linux/rhel; mkdir -p $d/9/$(uname -m)
             ln -s /srv/repo $k/rpm
             ln -s /srv/repo/docker $d/9/$(uname -m)/stable
             cp /srv/repo/RPM-GPG-KEY-lab $key

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -133,6 +134,11 @@ public final class BaselineComponent implements Component {
   @Override
   public LiveStages liveStages(RunControl run) {
     return new MountStage(run);
+  }
+
+  @Override
+  public Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return new BaselinePhases(planContext).prerequisites(host);
   }
 
   @Override

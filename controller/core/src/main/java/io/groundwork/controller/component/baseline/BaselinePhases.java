@@ -17,6 +17,7 @@ import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,12 @@ final class BaselinePhases {
     add(phases, "SELinux", h -> selinux(h, false), work -> reconnectGates(work, SeLinux.GUARD));
     add(phases, "SELinux kept", h -> selinux(h, true), work -> List.of());
     return phases;
+  }
+
+  Prerequisites prerequisites(Host host) {
+    boolean keepsTime = Baseline.settings(host).time() != BaselineSettings.Time.LEAVE;
+    return Prerequisites.of(packages(host))
+        .and(Prerequisites.of(keepsTime ? time(host) : List.of()));
   }
 
   /** Adds a phase, unless no host has resources for it. */

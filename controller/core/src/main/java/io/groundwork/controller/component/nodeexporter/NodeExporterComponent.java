@@ -12,6 +12,7 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -128,6 +129,11 @@ public final class NodeExporterComponent implements Component {
     return directory.startsWith("node_exporter-")
         && processor != null
         && !directory.endsWith(".linux-" + processor);
+  }
+
+  @Override
+  public Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return Prerequisites.ofUnits(NAME + ".service");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.playbook;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.resource.ConditionalCommand;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.ArchiveSpec;
@@ -10,11 +11,15 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
+import io.groundwork.controller.component.baseline.PackageSupply;
 import io.groundwork.controller.component.playbook.PlaybookFiles.ParsedPlay;
 import io.groundwork.controller.component.playbook.PlaybookFiles.PlayEntry;
 import io.groundwork.controller.component.playbook.UserPlaybook.UserArchive;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -25,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Applies the user's playbooks. Their entries become the same resources that other components have,
@@ -164,6 +170,34 @@ public final class PlaybookComponent implements Component {
       String tree = ResourcePlaces.tree(resource);
       return !tree.isEmpty() && ResourcePlaces.of(other).startsWith(tree + "/");
     }
+  }
+
+  @Override
+  public Prerequisites prerequisites(PlanContext planContext, Host host) {
+    // A command may unmask the units that follow it.
+    List<Resource> first =
+        inOrder(planContext, host)
+            .takeWhile(each -> !(each instanceof ConditionalCommand))
+            .toList();
+    return new Prerequisites(List.of(), Prerequisites.of(first).units(), List.of());
+  }
+
+  /** Only warns, because an earlier entry or component may add the repository. */
+  @Override
+  public void preflightSources(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
+    Findings found = new Findings();
+    new PackageSupply(planContext, host, nodeQueries, found)
+        .check(Prerequisites.of(inOrder(planContext, host).toList()).packages());
+    found
+        .all()
+        .forEach(
+            each ->
+                findings.add(each.level() == Level.ERROR ? each.withLevel(Level.WARNING) : each));
+  }
+
+  private Stream<Resource> inOrder(PlanContext planContext, Host host) {
+    return resources(planContext, host).values().stream().flatMap(List::stream);
   }
 
   @Override

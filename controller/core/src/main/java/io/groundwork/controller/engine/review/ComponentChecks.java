@@ -181,22 +181,14 @@ public record ComponentChecks(RunContext context) {
    * that they must get.
    *
    * @param measuresDisks whether to write to the data disks to measure their speed
+   * @param canPlan whether the machines fit the inventory, so that their resources are known
    */
-  public List<Finding> conditions(PlanContext hosts, boolean measuresDisks) {
+  public List<Finding> conditions(PlanContext hosts, boolean measuresDisks, boolean canPlan) {
     NodeConditions conditions =
         new GatherConditions(context, measuresDisks).gatherConditions(hosts);
     Findings findings = new Findings(this::isFixedByInstall);
     PreflightChecks.check(hosts, conditions, components(), findings);
-    List<Consumer<Findings>> checks = new ArrayList<>();
-    for (Component component : components()) {
-      for (Host host : hosts.hostsWith(component.schema().name())) {
-        if (isSelected(component) && isInScope(host.name())) {
-          checks.add(
-              found -> component.preflightSources(hosts, host, context.sessionPool(), found));
-        }
-      }
-    }
-    inScope(run(checks)).forEach(findings::add);
+    inScope(run(new SupplyChecks(context, hosts, canPlan).all(conditions))).forEach(findings::add);
     return findings.all();
   }
 

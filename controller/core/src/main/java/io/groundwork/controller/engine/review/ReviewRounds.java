@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.apply.PendingTakeovers;
@@ -74,6 +75,14 @@ final class ReviewRounds {
   void stopAtError(Round round, PlanContext hosts, Target target) {
     for (ReviewCheck check : checks(round)) {
       if (!context.report(run(check, new IntendedChange.InCluster(hosts, false), target))) {
+        if (check == ReviewCheck.REQUIREMENTS
+            && command == ChangingCommand.INSTALL
+            && hosts.facts().values().stream().anyMatch(facts -> ClusterRecord.of(facts) == null)) {
+          // A new machine often has several obstacles, which should not cost one run each.
+          context.report(
+              new ComponentChecks(context.withInventory(hosts.inventory()))
+                  .conditions(hosts, false, false));
+        }
         throw new RunAbortedException("the review has found errors");
       }
     }
@@ -138,7 +147,7 @@ final class ReviewRounds {
       case START -> components.start(change.inventoryPlan());
       case CONDITIONS ->
           Stream.concat(
-                  components.conditions(hosts, false).stream(),
+                  components.conditions(hosts, false, true).stream(),
                   new DownloadChecks(own).of(plan).stream())
               .toList();
       case AVAILABILITY -> change.availability(context.sessionPool());

@@ -17,6 +17,7 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterCertificates;
@@ -137,6 +138,11 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
   public void preflightSources(
       PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
     new NodeSupply(planContext, host, nodeQueries, findings).check();
+  }
+
+  @Override
+  public Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return new KubeadmPhases(planContext, false).prerequisites(KubeNode.of(planContext, host));
   }
 
   @Override

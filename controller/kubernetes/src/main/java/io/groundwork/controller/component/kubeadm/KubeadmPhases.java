@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPhases;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
@@ -59,6 +60,12 @@ final class KubeadmPhases {
                 phase("Start", false, gates(), unlessMember(this::start))));
     phases.addAll(ClusterPhases.of(planContext, isComplete));
     return phases;
+  }
+
+  /** Leaves out the packages, which have repositories and advice of their own. */
+  Prerequisites prerequisites(KubeNode node) {
+    return Prerequisites.of(prepare(node))
+        .and(Prerequisites.of(unlessMember(this::start).apply(node)));
   }
 
   private Phase phase(

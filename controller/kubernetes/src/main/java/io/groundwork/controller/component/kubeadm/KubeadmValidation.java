@@ -30,7 +30,7 @@ final class KubeadmValidation {
 
   /** dnf fills in those after a dollar sign. */
   private static final Pattern UNKNOWN_PLACEHOLDER =
-      Pattern.compile("(?<!\\$)\\{(?!minor}|format})\\w*}");
+      Pattern.compile("(?<!\\$)\\{(?!minor}|format}|el})\\w*}");
 
   private KubeadmValidation() {}
 
@@ -172,7 +172,7 @@ final class KubeadmValidation {
     }
     Matcher unknown = UNKNOWN_PLACEHOLDER.matcher(source.url() + " " + key);
     return unknown.find()
-        ? new Violation("unknown placeholder " + unknown.group(), "use {minor} and {format}")
+        ? new Violation("unknown placeholder " + unknown.group(), "use {minor}, {format} and {el}")
         : RepositoryValidation.unsigned(host, name, source.url(), source.key());
   }
 

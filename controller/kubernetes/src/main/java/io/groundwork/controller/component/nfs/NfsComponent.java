@@ -16,6 +16,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -143,6 +144,11 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
       Findings findings) {
     NfsServer.in(planContext, outage)
         .forEach(server -> new ExportClients(server, outage.kind()).check(conditions, findings));
+  }
+
+  @Override
+  public Prerequisites prerequisites(PlanContext planContext, Host host) {
+    return new NfsPhases(planContext).prerequisites(host);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
@@ -40,6 +41,23 @@ final class NfsPhases {
         phase("Packages", List.of(), this::packages),
         phase("Directories", List.of(), this::directories),
         phase("Export", gates.all(), this::export));
+  }
+
+  Prerequisites prerequisites(Host host) {
+    Facts facts = planContext.facts(host);
+    List<String> units = new ArrayList<>();
+    List<String> modules = new ArrayList<>();
+    if (!NfsHosts.exports(host).isEmpty() && NfsKernelSupport.serves(host, facts)) {
+      units.addAll(NfsVersions.serverUnits(host, facts));
+      modules.add("nfsd");
+    }
+    if (NfsHosts.mounts(planContext.inventory(), host) && NfsKernelSupport.mounts(host, facts)) {
+      units.addAll(NfsVersions.clientUnits(planContext.inventory(), host));
+      modules.add("nfs");
+    }
+    return Prerequisites.of(packages(host))
+        .and(Prerequisites.of(export(host)))
+        .and(new Prerequisites(List.of(), units, modules));
   }
 
   private Phase phase(String title, List<Gate> after, Function<Host, List<Resource>> resources) {

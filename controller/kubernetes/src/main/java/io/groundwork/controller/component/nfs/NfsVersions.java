@@ -28,6 +28,8 @@ final class NfsVersions {
 
   private static final String MOUNTD_UNIT = "nfs-mountd.service";
   private static final String STATD_UNIT = "rpc-statd.service";
+  private static final List<String> VERSION_3_UNITS =
+      List.of("rpcbind.service", "rpcbind.socket", STATD_UNIT);
   private static final String DROP_IN = ".d/20-groundwork-versions.conf";
   private static final String RECORD = "/var/lib/groundwork/started/" + NfsHosts.UNIT;
   private static final String MARK = "# Written by Groundwork; changes here are overwritten.\n";
@@ -54,6 +56,26 @@ final class NfsVersions {
         .filter(
             s -> NfsHosts.exports(s).stream().anyMatch(e -> !NfsHosts.options(e, client).isEmpty()))
         .toList();
+  }
+
+  /**
+   * Returns the units that the server's own needs. Distributions offer version 3, unless an
+   * operator has changed that.
+   */
+  static List<String> serverUnits(Host server, Facts facts) {
+    List<String> units = new ArrayList<>(List.of(MOUNTD_UNIT, "proc-fs-nfsd.mount"));
+    boolean runs = facts.listeners().stream().anyMatch(each -> each.port() == NfsHosts.PORT);
+    if (of(server).isEmpty() ? !runs : of(server).contains(3)) {
+      units.addAll(VERSION_3_UNITS);
+    }
+    return units;
+  }
+
+  /** Returns the units that a client needs for a server without version 4. */
+  static List<String> clientUnits(Inventory inventory, Host client) {
+    return serversOfVersion3(inventory, client).stream().allMatch(server -> of(server).contains(4))
+        ? List.of()
+        : VERSION_3_UNITS;
   }
 
   /** Returns the ports of a server, not yet open for any client. */

@@ -1,39 +1,32 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
-import io.groundwork.agent.query.SourceQuery.PackageTrial;
-import io.groundwork.agent.query.SourceQuery.PlannedRepository;
 import io.groundwork.agent.resource.Packages.Wanted;
-import io.groundwork.agent.resource.Repository;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.baseline.BaselineSettings;
+import io.groundwork.controller.component.baseline.PackageSupply;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
+import io.groundwork.controller.component.shared.check.SysctlOverrideCheck;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Asks a node whether it can get the packages, kernel modules and images that Kubernetes needs. */
 public final class NodeSupply {
   private static final int MODPROBE_MILLIS = 30_000;
-
-  /** Includes the download of the metadata of all repositories. */
-  private static final int PACKAGE_MILLIS = 600_000;
-
-  private static final Pattern NO_RUNTIME =
-      Pattern.compile("no repository of this node has [^;]*(containerd\\.io|docker-ce)");
 
   private final PlanContext planContext;
   private final KubeNode node;
@@ -51,29 +44,23 @@ public final class NodeSupply {
   }
 
   public void check() {
-    packages();
+    Map<String, String> versions =
+        new PackageSupply(planContext, node.host(), nodeQueries, findings)
+            .check(wanted(), packagePlan.repositories(), this::advice);
+    ContainerdVersion.check(node, versions, nodeQueries, findings);
     KernelRequirements.MODULES.forEach(this::module);
+    kernelSettings();
     images();
   }
 
-  private void packages() {
-    Map<String, String> versions = new TreeMap<>();
-    wanted().forEach(each -> versions.put(each.name(), each.version()));
-    if (versions.isEmpty()) {
-      return;
-    }
-    HostCheck check = new HostCheck(findings, node.name(), "packages-available");
-    QueryResult<Answer.Text> proof =
-        nodeQueries.ask(node.name(), new PackageTrial(versions, repositories(), PACKAGE_MILLIS));
-    if (proof.isAnswered()) {
-      check.pass(proof.answer().text());
-    } else if (proof.isFailed()) {
-      check.error(proof.why(), "Kubernetes cannot be installed without it", action(proof.why()));
-    } else {
-      check.warning(
-          "the repositories could not be checked: " + proof.why(),
-          "install may find that a package is missing",
-          "Run the command again.");
+  /** A member gets only the warning of every run, so that it can still be upgraded and repaired. */
+  private void kernelSettings() {
+    Map<String, String> settings = KernelRequirements.sysctls(node.host());
+    settings.keySet().removeIf(key -> KernelRequirements.isAccepted(node.host(), key));
+    if (!node.isMember()) {
+      new SysctlOverrideCheck(nodeQueries, node.name(), Level.ERROR)
+          .findings(settings)
+          .forEach(findings::add);
     }
   }
 
@@ -86,31 +73,28 @@ public final class NodeSupply {
     return isManaged && node.has(KubeNode.PACKAGED_KUBEADM) ? packagePlan.kubernetes() : List.of();
   }
 
-  private List<PlannedRepository> repositories() {
-    List<Repository> all = new ArrayList<>(packagePlan.repositories());
-    if (node.host().has("baseline")) {
-      node.host()
-          .settings("baseline", BaselineSettings.class)
-          .repositories()
-          .forEach(each -> all.add(each.resource(planContext.inventory().file())));
+  private Optional<String> advice(PackageOffer offer) {
+    List<String> steps = new ArrayList<>();
+    List<String> unknown = offer.unknown();
+    if (unknown.contains(PackagePlan.DOCKERS_CONTAINERD) || unknown.contains("docker-ce")) {
+      steps.add(
+          "The container runtime is only in Docker's repository. Set kubeadm.docker_repository:"
+              + " {url: \"%s\", key: \"%s\"}, or a mirror of it."
+                  .formatted(OfficialRepositories.DOCKER_URL, OfficialRepositories.DOCKER_KEY));
     }
-    return all.stream()
-        .map(r -> new PlannedRepository(r.name(), r.url(), r.key(), r.suites(), r.components()))
-        .toList();
+    if (unknown.contains("kernel-modules-extra") && !offer.hasFailedRepository()) {
+      steps.add("Update the kernel and reboot, so that the repositories have its modules.");
+    }
+    if (String.valueOf(offer.obstacle()).contains("conflicts with runc")) {
+      steps.add("Remove the distribution's runc, which containerd.io replaces: dnf remove runc.");
+    } else if (unknown.isEmpty()
+        || packagePlan.kubernetes().stream().map(Wanted::name).anyMatch(unknown::contains)) {
+      steps.add(repositoryAdvice());
+    }
+    return steps.stream().reduce((first, next) -> first + " " + next);
   }
 
-  private String action(String problem) {
-    if (NO_RUNTIME.matcher(problem).find()) {
-      return "The container runtime is only in Docker's repository. Set kubeadm.docker_repository:"
-          + " {url: \"%s\", key: \"%s\"}, or a mirror of it."
-              .formatted(OfficialRepositories.DOCKER_URL, OfficialRepositories.DOCKER_KEY);
-    }
-    if (problem.contains("conflicts with runc")) {
-      return "Remove the distribution's runc, which containerd.io replaces: dnf remove runc.";
-    }
-    if (problem.contains("has kernel-modules-extra")) {
-      return "Update the kernel and reboot, so that the repositories have its modules.";
-    }
+  private String repositoryAdvice() {
     return node.settings().repository() == null && !node.fromArchives()
         ? "Set kubeadm.repository: {url: \"%s\", key: \"%s\"}, or a mirror of it."
             .formatted(OfficialRepositories.KUBERNETES_URL, OfficialRepositories.KUBERNETES_KEY)

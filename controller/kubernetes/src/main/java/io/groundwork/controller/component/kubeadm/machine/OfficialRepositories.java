@@ -14,9 +14,11 @@ public final class OfficialRepositories {
   public static final String KUBERNETES_KEY =
       "https://pkgs.k8s.io/core:/stable:/v" + KubernetesMinorVersion.NEWEST + "/deb/Release.key";
 
+  /** Docker no longer builds for centos/8, and has rhel/7 only for s390x. */
   public static final String DOCKER_URL =
-      "https://download.docker.com/linux/centos/$releasever/$basearch/stable";
-  public static final String DOCKER_KEY = "https://download.docker.com/linux/centos/gpg";
+      "https://download.docker.com/linux/{el}/$releasever/$basearch/stable";
+
+  public static final String DOCKER_KEY = "https://download.docker.com/linux/{el}/gpg";
 
   private OfficialRepositories() {}
 }

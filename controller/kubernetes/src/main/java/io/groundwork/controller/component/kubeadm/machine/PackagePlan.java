@@ -56,7 +56,9 @@ public record PackagePlan(KubeNode kubeNode) {
   }
 
   private String filledIn(String url) {
-    return url.replace("{minor}", "1." + kubeNode.minorVersion().minor())
+    boolean isEl7 = kubeNode.facts().os().getOrDefault("VERSION_ID", "").matches("7(\\..*)?");
+    return url.replace("{el}", isEl7 ? "centos" : "rhel")
+        .replace("{minor}", "1." + kubeNode.minorVersion().minor())
         .replace("{format}", usesApt() ? "deb" : "rpm");
   }
 

@@ -85,7 +85,7 @@ public record KubeadmSettings(
       @Setting(
               doc =
                   "http:, https: or file: URL of the repository, as seen from the nodes. {minor} stands for 1.34, for"
-                      + " example, and {format} for deb or rpm.",
+                      + " example, {format} for deb or rpm, and {el} for centos on EL7 and rhel later.",
               required = true)
           String url,
       @Setting(

@@ -2,7 +2,10 @@ package io.groundwork.controller.component.kubeadm.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
@@ -16,6 +19,8 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which packages, modules and images a node is asked for, and what the answers mean. */
 class NodeSupplyTest {
@@ -69,7 +74,7 @@ class NodeSupplyTest {
     cluster.facts("w1").file(KubeNode.MEMBER, "").file(KubeNode.PACKAGED_KUBEADM, "");
     assertThat(trial().versions())
         .isEqualTo(Map.of("kubeadm", "1.34.3", "kubelet", "1.34.3", "kubectl", "1.34.3"));
-    node.answers.put(PackageTrial.class, new Answer.Failure("no kubeadm 1.34.3", true));
+    node.answers.put(PackageTrial.class, PackageOffer.refused("no kubeadm 1.34.3"));
     assertThat(check("kubeadm")).containsExactly("E w1 packages-available: no kubeadm 1.34.3");
     node.answers.put(PackageTrial.class, new Answer.Failure("disk full", false));
     assertThat(check("kubeadm")).singleElement().asString().startsWith("W w1");
@@ -143,5 +148,43 @@ class NodeSupplyTest {
         .satisfiesExactly(
             first -> assertThat(first).startsWith("file "),
             then -> assertThat(then).startsWith("command "));
+  }
+
+  @Test
+  void forwardingThatEndsAtTheNextBootKeepsOnlyANewNodeOut() {
+    var line = new ConfigurationLine("/etc/sysctl.conf", 3, "net.ipv4.conf.all.forwarding=0");
+    node.answers.put(
+        NodeQuery.SysctlOverrides.class,
+        new HostAnswer.SysctlOverrides(Map.of("net.ipv4.ip_forward", List.of(line))));
+    assertThat(check("kubeadm")).singleElement().asString().startsWith("E w1 sysctl-override");
+
+    cluster.facts("w1").file(KubeNode.MEMBER, "");
+    assertThat(check("kubeadm")).isEmpty();
+  }
+
+  @Test
+  void anOldContainerdIsAWarningBeforeAndAfterItsInstallation() {
+    node.answers.put(PackageTrial.class, PackageOffer.of(Map.of("containerd.io", "1.7.28-1.el9")));
+    assertThat(check("kubeadm")).isEmpty();
+    node.answers.put(PackageTrial.class, PackageOffer.of(Map.of("containerd", "1.6.20~ds1-1")));
+    assertThat(check("kubeadm"))
+        .containsExactly("W w1 containerd-version: containerd 1.6.20 is older than 1.6.39");
+
+    cluster.facts("w1").file("/usr/bin/containerd", "");
+    node.answers.put(
+        NodeQuery.Output.class, new Answer.Text("containerd containerd.io v1.6.32 8b3b"));
+    assertThat(check("kubeadm")).singleElement().asString().contains("containerd 1.6.32 is older");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, centos", "8.10, rhel", "10.0, rhel"})
+  void dockersDirectoryFollowsTheRelease(String release, String directory) {
+    cluster.set(
+        "/components/kubeadm/docker_repository",
+        "{url: '" + OfficialRepositories.DOCKER_URL + "'}");
+    cluster.facts("w1").packageManager("dnf").os("centos", release);
+    assertThat(cluster.validate("kubeadm").messages().toString()).doesNotContain("placeholder");
+    assertThat(trial().repositories())
+        .anyMatch(each -> each.url().contains("/linux/" + directory + "/"));
   }
 }
