@@ -3,6 +3,7 @@ require "digest"
 require "fileutils"
 require "json"
 require "vagrant/util/env"
+require "vagrant/util/platform"
 
 module Groundwork
   LAUNCHER = File.expand_path("../groundwork", __dir__)
@@ -61,6 +62,36 @@ module Groundwork
     end
   end
 
+  # Starts Groundwork in the user's environment.
+  module Launcher
+    WITHOUT = "For machines without a cluster, add --no-provision.".freeze
+
+    # Returns why Groundwork cannot run here, or nil. A checkout builds itself.
+    def self.obstacle
+      return "Groundwork does not run on Windows · it needs Linux · Run Vagrant and Groundwork in WSL 2. #{WITHOUT}" if Vagrant::Util::Platform.windows?
+      return "#{LAUNCHER} · not found · Require groundwork.rb from Groundwork's own folder, not a copy." unless File.file?(LAUNCHER)
+      return "#{LAUNCHER} · not executable · Run 'chmod +x' on it, on a disk that is not mounted noexec." unless File.executable?(LAUNCHER)
+
+      "Groundwork cannot start, see above. Correct the cause, then run the command again. #{WITHOUT}" unless run("--version", out: File::NULL)
+    end
+
+    def self.run(*arguments, **options)
+      system(environment, LAUNCHER, *arguments, unsetenv_others: true, **options)
+    end
+
+    # Returns the JSON events of a command, whatever its exit code.
+    def self.events(*arguments, **options)
+      line = [LAUNCHER, *arguments, "--output", "json"]
+      IO.popen(environment, line, "r:UTF-8", unsetenv_others: true, **options) { |out| out.map { |event| JSON.parse(event) } }
+    end
+
+    # The libraries of Vagrant's AppImage break programs of the system, such as ssh.
+    def self.environment
+      original = Vagrant::Util::Env.with_original_env { ENV.to_h }
+      ENV.key?("VAGRANT_APPIMAGE") ? original.merge("LD_LIBRARY_PATH" => ENV["VAGRANT_APPIMAGE_HOST_LD_LIBRARY_PATH"]) : original
+    end
+  end
+
   # Writes the inventory, rebuilds the machines that Vagrant has replaced, and installs.
   class Provisioner
     def initialize(inventory:, roles:, archives:, machines:)
@@ -80,6 +111,9 @@ module Groundwork
       @lock.synchronize do
         @created << machine if machine.id.nil?
         next if @env
+
+        @obstacle ||= Launcher.obstacle
+        raise Error, @obstacle if @obstacle
 
         @env = env
         @ui = Vagrant::UI::Prefixed.new(env.ui, "groundwork")
@@ -135,15 +169,28 @@ module Groundwork
       kept, replaced = machines.select { |machine| installed.key?(machine.name.to_s) }
         .partition { |machine| installed[machine.name.to_s] == identity(machine) }
       write_inventory(new_cluster: kept.empty?)
-      replaced.each { |machine| rebuild(machine) } if kept.any?
+      if kept.any? && replaced.any?
+        listed = listed(machines)
+        (replaced & listed).each { |machine| rebuild(machine) } if (kept & listed).any?
+      end
       groundwork("install")
       # Groundwork has a host key only of the machines that are in the inventory.
       remember(machines.select { |machine| machine.data_dir.join("groundwork_known_hosts").exist? }, {})
     end
 
+    # Returns the machines that are hosts of the inventory. An invalid inventory has none, and install reports it.
+    def listed(machines)
+      events = Launcher.events("facts", "-i", @inventory, chdir: @env.root_path.to_s)
+      hosts = events.filter_map { |event| event["host"] if %w[facts failed].include?(event["event"]) }
+      machines.select { |machine| hosts.include?(host_name(machine)) }
+    end
+
+    def host_name(machine)
+      machine.name.to_s.gsub(/[^A-Za-z0-9.-]/, "-")
+    end
+
     def rebuild(machine)
-      host = machine.name.to_s.gsub(/[^A-Za-z0-9.-]/, "-")
-      groundwork("rebuild", "--host", host, advice: " To start again without any data, run 'vagrant destroy' and create all machines anew.")
+      groundwork("rebuild", "--host", host_name(machine), advice: " To start again without any data, run 'vagrant destroy' and create all machines anew.")
       remember([machine], @record["machines"])
     end
 
@@ -182,9 +229,7 @@ module Groundwork
       @ui.info("groundwork #{line.join(' ')}")
       # Ctrl-C reaches Groundwork, too, which finishes its current step.
       trap("INT") {}
-      done = Vagrant::Util::Env.with_original_env { system(LAUNCHER, *line, chdir: @env.root_path.to_s, out: out) }
-      return if done
-      raise Error, "#{LAUNCHER} · cannot be started · Require groundwork.rb from Groundwork's own folder, not a copy." if done.nil?
+      return if Launcher.run(*line, chdir: @env.root_path.to_s, out: out)
 
       raise Error.new("groundwork #{command} failed, see above. The machines keep running. " \
                       "Correct the cause, then run 'vagrant provision'.#{advice}", $?.exitstatus || 1)

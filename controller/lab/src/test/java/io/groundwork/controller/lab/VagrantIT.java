@@ -145,6 +145,96 @@ class VagrantIT {
   }
 
   @Test
+  void eachProviderGetsTheDistributionsFileForThisProcessor() throws IOException {
+    Files.writeString(
+        sandbox.file("loaded.rb"),
+        """
+        require "etc"
+        require "vagrant"
+        def Etc.uname = {machine: ARGV[0]}
+        Class.new(Vagrant.plugin("2")) do
+          name "the settings of libvirt"
+          config(:libvirt, :provider) { Class.new(Vagrant.plugin("2", :config)) { attr_accessor :memory, :cpus, :qemu_use_session } }
+        end
+        file = Vagrant::Environment.new.vagrantfile
+        %i[virtualbox libvirt vmware_desktop].each do |provider|
+          vm = file.machine_config(:node1, provider, nil, nil, false)[:config].vm
+          puts "#{provider} #{vm.box_url&.first || 'none'}"
+          puts "session #{vm.get_provider_config(provider).qemu_use_session}" if provider == :libvirt
+        end
+        """);
+    String rocky = " https://dl.rockylinux.org/pub/rocky/9/images/";
+
+    assertThat(sandbox.run(0, "ruby loaded.rb x86_64").lines())
+        .contains(
+            "virtualbox" + rocky + "x86_64/Rocky-9-Vagrant-Vbox.latest.x86_64.box",
+            "libvirt" + rocky + "x86_64/Rocky-9-Vagrant-Libvirt.latest.x86_64.box",
+            "vmware_desktop" + rocky + "x86_64/Rocky-9-Vagrant-VMware.latest.x86_64.box",
+            "session false");
+    assertThat(sandbox.run(0, "ruby loaded.rb arm64"))
+        .contains("libvirt" + rocky + "aarch64/")
+        .doesNotContain("x86_64");
+    for (String box : List.of("centos7", "centos9")) {
+      assertThat(sandbox.run(0, "GROUNDWORK_BOX=" + box + " ruby loaded.rb x86_64"))
+          .containsPattern("(?i)virtualbox https://cloud.centos.org/.*virtualbox.box")
+          .containsPattern("(?i)libvirt https://cloud.centos.org/.*libvirt.box");
+    }
+    assertThat(sandbox.run(0, "GROUNDWORK_BOX=mine ruby loaded.rb x86_64")).doesNotContain("https");
+  }
+
+  @Test
+  void aBoxWithoutASourceIsNamedAndAUrlTakesItsPlace() {
+    String server = "http://127.0.0.1:8080";
+    sandbox.run(
+        0,
+        """
+        mkdir served && tar -cf served/lab.box -C "$VAGRANT_HOME"/boxes/lab/0/lxc .
+        ruby -rwebrick -e 'server = WEBrick::HTTPServer.new(BindAddress: "127.0.0.1", Port: 8080, DocumentRoot: "served")
+          Process.daemon(true); server.start'
+        """);
+    String up = " VAGRANT_SERVER_URL=" + server + " vagrant up node1 --no-provision";
+
+    assertThat(sandbox.run(1, "GROUNDWORK_BOX=debian12" + up))
+        .contains("Set GROUNDWORK_BOX to the URL or the file of a box");
+    sandbox.run(0, "GROUNDWORK_BOX=" + server + "/lab.box" + up);
+    assertThat(sandbox.run(0, "vagrant ssh node1 -c hostname")).contains("node1");
+  }
+
+  @Test
+  void whereGroundworkCannotRunNoMachineIsCreated() throws IOException {
+    sandbox.run(0, "rm ../groundwork");
+    assertThat(sandbox.run(1, UP)).contains("not a copy");
+
+    Files.writeString(
+        sandbox.root().resolve("groundwork"),
+        "#!/bin/sh\necho \"no JDK, libraries in $LD_LIBRARY_PATH\" >&2; exit 1\n");
+    assertThat(sandbox.run(1, UP)).contains("chmod +x");
+
+    String appImage =
+        "VAGRANT_APPIMAGE=1 LD_LIBRARY_PATH=/image VAGRANT_APPIMAGE_HOST_LD_LIBRARY_PATH=/mine ";
+    assertThat(sandbox.run(1, "chmod +x ../groundwork; " + appImage + UP))
+        .containsOnlyOnce("no JDK, libraries in /mine")
+        .contains("Groundwork cannot start", "--no-provision");
+
+    // Vagrant itself must go on seeing Linux.
+    Files.writeString(
+        sandbox.root().resolve("vagrant.d/Vagrantfile"),
+        "Vagrant::Util::Platform.define_singleton_method(:windows?) { caller[0].include?('groundwork.rb') }");
+    assertThat(sandbox.run(1, UP)).contains("does not run on Windows", "WSL 2");
+    assertThat(sandbox.run(0, "lxc-ls")).isEmpty();
+  }
+
+  @Test
+  void aReplacedMachineThatHasLeftTheInventoryIsNotRebuilt() {
+    sandbox.run(0, "GROUNDWORK_NODES=2 " + UP);
+    sandbox.run(0, "../groundwork remove --host node2 --yes && sed -i '/^  node2:/d' hosts.yaml");
+
+    assertThat(sandbox.run(0, "vagrant destroy -f node2 && vagrant up"))
+        .contains(INSTALL, "192.168.56.11:9092")
+        .doesNotContain(REBUILD);
+  }
+
+  @Test
   void aRecordOfFormatOneIsReadAndANewerOneIsNamed() throws IOException {
     sandbox.run(
         0, "mkdir -p .vagrant/machines/node1/lxc && echo gone >.vagrant/machines/node1/lxc/id");
