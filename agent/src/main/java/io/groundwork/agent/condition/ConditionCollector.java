@@ -5,6 +5,7 @@ import io.groundwork.agent.condition.Condition.DirectoryContent;
 import io.groundwork.agent.condition.Condition.Lookup;
 import io.groundwork.agent.condition.Condition.Speed;
 import io.groundwork.agent.facts.FactsCollector;
+import io.groundwork.agent.facts.MacAddress;
 import io.groundwork.agent.facts.ProcFiles;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
@@ -12,13 +13,10 @@ import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -112,7 +110,7 @@ public final class ConditionCollector {
         none,
         none,
         libc(),
-        mac(conditionRequest.address()),
+        MacAddress.of(conditionRequest.address()),
         procFiles.text("/sys/class/dmi/id/product_uuid"),
         kernel(),
         clockDaemons(),
@@ -134,16 +132,6 @@ public final class ConditionCollector {
       return commandResult.ok() ? commandResult.output().strip() : "";
     } catch (IOException e) {
       return ""; // Some systems do not have the program.
-    }
-  }
-
-  private static String mac(String address) {
-    try {
-      NetworkInterface card = NetworkInterface.getByInetAddress(InetAddress.getByName(address));
-      byte[] mac = card == null ? null : card.getHardwareAddress();
-      return mac == null ? "" : HexFormat.ofDelimiter(":").formatHex(mac);
-    } catch (IOException e) {
-      return ""; // The node does not have this address. Another check reports that.
     }
   }
 

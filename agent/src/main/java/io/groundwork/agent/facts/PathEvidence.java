@@ -102,6 +102,10 @@ final class PathEvidence {
       }
       return;
     }
+    if (MacAddress.isRequest(requestedPath)) {
+      facts.put(requestedPath, MacAddress.answer(requestedPath));
+      return;
+    }
     if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
       facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
       return;

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubeadm;
 
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.MacAddress;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.HostRequirements;
@@ -97,7 +98,7 @@ final class NodeRequirements {
             KubeNode.BRIDGE,
             KubeNode.PACKAGED_KUBEADM,
             DuplicateMachineIds.UUID,
-            DuplicateMachineIds.ADDRESSES,
+            MacAddress.request(host.address()),
             ClusterPreflight.BRIDGE_PLUGIN,
             ClusterPreflight.ROUTES,
             KernelRequirements.CGROUP_2,

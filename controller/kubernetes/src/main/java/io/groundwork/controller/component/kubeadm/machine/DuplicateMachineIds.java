@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
+import io.groundwork.agent.facts.MacAddress;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -8,20 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Finds cloned machines. Kubernetes identifies nodes by product_uuid and MAC addresses, which must
  * be unique. Containers are not compared by product_uuid, because they show that of the machine
- * they run on.
+ * they run on. Only the card with the inventory's address counts: VirtualBox's NAT card, or the USB
+ * interface of a BMC, has one MAC address on many machines.
  */
 public final class DuplicateMachineIds {
   public static final String UUID = "/sys/class/dmi/id/product_uuid";
-  public static final String ADDRESSES = "/sys/class/net/*/address";
-  private static final Pattern PHYSICAL =
-      Pattern.compile(
-          "/sys/class/net/(?!lo/|docker|cni|flannel|cali|veth|virbr|br-|tunl|kube-)[^/]+/address");
-  private static final String NONE = "00:00:00:00:00:00";
 
   private DuplicateMachineIds() {}
 
@@ -32,11 +28,8 @@ public final class DuplicateMachineIds {
       if (kubeNode.facts().traits().container().isEmpty()) {
         add(uuids, content(kubeNode, UUID), kubeNode);
       }
-      kubeNode.facts().files().keySet().stream()
-          .filter(path -> PHYSICAL.matcher(path).matches())
-          .forEach(path -> add(addresses, content(kubeNode, path), kubeNode));
+      add(addresses, content(kubeNode, MacAddress.request(kubeNode.host().address())), kubeNode);
     }
-    addresses.remove(NONE);
     for (KubeNode kubeNode : machines) {
       report(
           new HostCheck(findings, kubeNode.name(), "product-uuid-unique"),
@@ -64,7 +57,8 @@ public final class DuplicateMachineIds {
       }
     }
     if (unique) {
-      check.pass(what + " is unique");
+      boolean isKnown = all.values().stream().anyMatch(hosts -> hosts.contains(kubeNode.name()));
+      check.pass(isKnown ? what + " is unique" : "no " + what + " to compare");
     }
   }
 

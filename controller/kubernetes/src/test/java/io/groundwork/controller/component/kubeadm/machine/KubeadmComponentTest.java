@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.MacAddress;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.NodeRequirement;
@@ -95,13 +96,26 @@ class KubeadmComponentTest {
   void clonedMachinesAreReported() {
     for (String host : List.of("cp1", "w1")) {
       cluster.facts(host).file(DuplicateMachineIds.UUID, "4C4C4544-0000\n");
-      cluster.facts(host).file("/sys/class/net/eth0/address", "52:54:00:00:00:01\n");
-      cluster.facts(host).file("/sys/class/net/docker0/address", "02:42:00:00:00:01\n");
+      mac(host, "52:54:00:00:00:01");
     }
     assertThat(findings())
         .contains("E w1 product-uuid-unique: product_uuid 4c4c4544-0000 is shared by cp1, w1")
         .contains("E cp1 mac-unique: MAC address 52:54:00:00:00:01 is shared by cp1, w1")
         .hasSize(4);
+  }
+
+  @Test
+  void onlyTheCardWithTheInventorysAddressNeedsAUniqueMac() {
+    for (String host : List.of("cp1", "w1")) {
+      cluster.facts(host).file("/sys/class/net/eth0/address", "52:54:00:00:00:01\n");
+    }
+    mac("cp1", "08:00:27:00:00:01");
+    mac("w1", "08:00:27:00:00:02");
+    assertThat(findings()).isEmpty();
+  }
+
+  private void mac(String host, String mac) {
+    cluster.facts(host).file(MacAddress.request(cluster.host(host).address()), mac);
   }
 
   @Test
