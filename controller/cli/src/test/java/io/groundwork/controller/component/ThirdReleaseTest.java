@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,42 +23,9 @@ class ThirdReleaseTest {
   private static final Path NODE = ReleasedSamples.ofThirdRelease("node1");
   private static final String STARTED = "/var/lib/groundwork/started/";
 
-  private static PlanContextBuilder cluster(Path inventory) throws IOException {
-    return PlanContextBuilder.of(Files.readString(inventory))
-        .set("/components/jdk/archive", "/dist/jdk.tar.gz")
-        .set("/components/security/authority", ReleasedSamples.path("authority").toString());
-  }
-
-  /** Returns the sample's cluster, whose host answers every request for lines from its files. */
-  private static PlanContextBuilder installed() throws IOException {
-    PlanContextBuilder cluster = cluster(ReleasedSamples.ofThirdRelease("shop.yaml"));
-    try (Stream<Path> files = Files.walk(NODE)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        cluster.facts("node1").file("/" + NODE.relativize(file), Files.readString(file));
-      }
-    }
-    List<String> requests = new ArrayList<>(List.of(ClusterRecord.EVIDENCE));
-    for (String component : cluster.host("node1").settings().keySet()) {
-      requests.addAll(
-          PlanContextBuilder.component(component)
-              .requirements(cluster.inventory(), cluster.host("node1"))
-              .evidencePaths());
-    }
-    for (String request : requests) {
-      String[] parts = request.split("#", 2);
-      Path file = Path.of(NODE + parts[0]);
-      if (parts.length == 2 && Files.isRegularFile(file)) {
-        List<String> lines =
-            Files.readAllLines(file).stream().filter(line -> line.startsWith(parts[1])).toList();
-        cluster.facts("node1").file(request, String.join("\n", lines));
-      }
-    }
-    return cluster;
-  }
-
   @Test
   void theRecordOfTheClusterOpens() throws IOException {
-    Facts facts = installed().facts("node1").build();
+    Facts facts = ReleasedCluster.installed(NODE).facts("node1").build();
 
     ClusterRecord record = ClusterRecord.of(facts);
 
@@ -98,7 +64,7 @@ class ThirdReleaseTest {
     "kafka-connect, /etc/kafka-connect/rest-authority.pem"
   })
   void aServiceKeepsTheFileThatItWasStartedWith(String component, String path) throws IOException {
-    assertThat(installed().file(path, component, "node1").content())
+    assertThat(ReleasedCluster.installed(NODE).file(path, component, "node1").content())
         .isEqualTo(Files.readString(Path.of(NODE + STARTED + component + ".service" + path)));
   }
 
@@ -106,14 +72,15 @@ class ThirdReleaseTest {
   void aConnectorKeepsItsSecrets() throws IOException {
     String path = "/etc/kafka-connect/secrets/sink.properties";
 
-    assertThat(installed().file(path, "kafka-connect", "node1").content())
+    assertThat(ReleasedCluster.installed(NODE).file(path, "kafka-connect", "node1").content())
         .isEqualTo(Files.readString(Path.of(NODE + path)));
   }
 
   @Test
   void workersConnectorsAndMirrorsKeepTheirPasswordsAndKeys() throws IOException {
     PlanContextBuilder cluster =
-        cluster(Path.of("src/test/resources/inventories-1.2.0/downloads-and-listeners.yaml"));
+        ReleasedCluster.of(
+            Path.of("src/test/resources/inventories-1.2.0/downloads-and-listeners.yaml"));
 
     assertThat(cluster.resource(KafkaAccounts.class, "kafka", "node1").passwords().entrySet())
         .extracting(each -> each.getKey() + " " + each.getValue())

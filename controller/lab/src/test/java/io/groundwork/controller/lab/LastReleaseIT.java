@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs clusters with version 1.2.0, and continues with today's code. */
+/** Installs clusters with version 1.3.0, and continues with today's code. */
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
 class LastReleaseIT {
@@ -32,7 +32,11 @@ class LastReleaseIT {
     this.folder = folder;
   }
 
-  /** The standby has what 1.2.0 added: a worker, a connector with a secret, and a mirror. */
+  ReleasedVersion release() {
+    return ReleasedVersion.V1_3_0;
+  }
+
+  /** The standby has a worker, a connector with a secret, and a mirror. */
   @Test
   void anEncryptedClusterAndItsStandbyContinueWithoutARestartAndFailOver() throws Exception {
     MirrorSites sites = new MirrorSites(lab, folder);
@@ -101,16 +105,17 @@ class LastReleaseIT {
     assertThat(lab.asRoot("node1", "ls /opt")).isEmpty();
   }
 
-  /** Runs version 1.2.0 with the inventory in a file that is named after its cluster. */
+  /** Runs the release with the inventory in a file that is named after its cluster. */
   private CommandOutput released(HostsYaml inventory, String... arguments) throws IOException {
     Path file = folder.resolve(inventory.get("/cluster") + ".yaml");
     Files.copy(inventory.write(), file, StandardCopyOption.REPLACE_EXISTING);
-    return ReleasedVersion.V1_2_0.run(
-        Stream.concat(Stream.of(arguments), Stream.of("-i", file.toString()))
-            .toArray(String[]::new));
+    return release()
+        .run(
+            Stream.concat(Stream.of(arguments), Stream.of("-i", file.toString()))
+                .toArray(String[]::new));
   }
 
-  /** Returns the settings that version 1.2.0 writes for the administrator. */
+  /** Returns the settings that the release writes for the administrator. */
   private Map<String, Object> client(HostsYaml site) throws IOException {
     Path files = folder.resolve(site.get("/cluster") + "-admin");
     released(site, "client", "admin", "-o", files.toString()).expectExit(0);

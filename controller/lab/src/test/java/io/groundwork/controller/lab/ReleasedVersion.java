@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 enum ReleasedVersion {
   V1_0_0("bd64e11c"),
   V1_1_0("a9234dd3"),
-  V1_2_0("d42539f2");
+  V1_2_0("d42539f2"),
+  V1_3_0("b4f2f4fe");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 

@@ -86,10 +86,10 @@ public final class Suite {
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
   public static final String PLATFORMS = "platforms";
 
-  /** Clusters that the last release installed. */
+  /** Clusters that the last two releases installed. */
   static final String RELEASE = "release";
 
-  /** Clusters that the releases before it installed. */
+  /** Clusters that the releases before them installed. */
   static final String OLDER_RELEASES = "older-releases";
 
   /** Kubernetes and what runs on it. */

@@ -16,7 +16,8 @@ class PublicInterfaceTest {
     return List.of(
         ReleasedSamples.path("interface.txt"),
         ReleasedSamples.ofSecondRelease("interface.txt"),
-        ReleasedSamples.ofThirdRelease("interface.txt"));
+        ReleasedSamples.ofThirdRelease("interface.txt"),
+        ReleasedSamples.ofFourthRelease("interface.txt"));
   }
 
   @ParameterizedTest

@@ -1,0 +1,19 @@
+package io.groundwork.controller.lab;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs the same clusters with version 1.2.0, which kept no records of hosts and data. */
+@Tag(Suite.RELEASE)
+@OnLab(value = LabState.BARE, eachTest = true)
+class ThirdReleaseIT extends LastReleaseIT {
+  ThirdReleaseIT(Lab lab, @TempDir Path folder) {
+    super(lab, folder);
+  }
+
+  @Override
+  ReleasedVersion release() {
+    return ReleasedVersion.V1_2_0;
+  }
+}

@@ -1,0 +1,35 @@
+cluster: shop
+ssh:
+  user: vagrant
+  key: /var/lib/groundwork-lab/shop/id_ed25519
+  host_keys: strict
+  known_hosts: /var/lib/groundwork-lab/shop/known_hosts
+components:
+  jdk:
+    archive: /var/tmp/shop/dist/jdk-17.0.15.tar.gz
+  security:
+    encryption: required
+    authority: authority
+    users: {billing: {password: given-password, topics: {rows: [read]}}, orders: {topics: {rows: [read, write]}}}
+  kafka-connect:
+    version: 4.3.1
+    archive: /var/tmp/shop/dist/kafka_2.13-4.3.1.tgz
+    heap: 256m
+    jvm_options: [-XX:TieredStopAtLevel=1]
+    properties: {plugin.discovery: service_load}
+    connectors:
+      sink:
+        class: FileStreamSink
+        topics: {rows: [read]}
+        properties: {topics: rows, file: /var/lib/kafka-connect/rows, api.key: hunter2}
+  kafka:
+    jvm_options: [-XX:TieredStopAtLevel=1]
+    topics: {rows: {partitions: 1}}
+    version: 4.4.0
+    archive: /var/tmp/shop/dist/kafka_2.13-4.4.0.tgz
+    heap: 512m
+    properties: {num.io.threads: 4, offsets.topic.num.partitions: 3, broker.heartbeat.interval.ms: 1000, broker.session.timeout.ms: 5000}
+  kafka-controller:
+    heap: 256m
+hosts:
+  node1: {address: 10.77.0.11, roles: [kafka, kafka-controller, kafka-connect], kafka: {id: 0}, kafka-controller: {id: 3000}}
