@@ -54,6 +54,26 @@ public record Host(
         name, address, roles, groups, ssh, sudo, accept, Collections.unmodifiableMap(all));
   }
 
+  /** Returns the same host, whose key must be known already. */
+  public Host withStrictHostKeys() {
+    Ssh strict =
+        new Ssh(
+            ssh.config,
+            ssh.vagrant,
+            ssh.user,
+            ssh.address,
+            ssh.port,
+            ssh.key,
+            ssh.passphrase,
+            ssh.password,
+            ssh.agent,
+            Ssh.HostKeys.STRICT,
+            ssh.knownHosts,
+            ssh.connectTimeout,
+            ssh.bastion);
+    return new Host(name, address, roles, groups, strict, sudo, accept, settings);
+  }
+
   /** How to become root if the login user is not root. */
   public record Sudo(
       @Setting(

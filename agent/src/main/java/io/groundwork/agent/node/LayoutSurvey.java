@@ -65,14 +65,20 @@ public final class LayoutSurvey {
     }
     others.removeAll(system);
     Set<String> replaced = new TreeSet<>(MachineLayout.SYSTEM_MOUNTS);
+    Set<String> shared = new TreeSet<>();
     List<KeptFileSystem> kept = new ArrayList<>();
     for (DiskContent each : contents) {
+      if (!Collections.disjoint(each.disks(), system)
+          || !Collections.disjoint(volumeGroups(each.disks()), volumeGroups(system))) {
+        shared.addAll(each.disks());
+      }
       if (!Collections.disjoint(each.disks(), system)) {
         replaced.addAll(each.mounts());
       } else if (each.isMountable() && !each.mounts().isEmpty()) {
         kept.add(fileSystem(each, system));
       }
     }
+    shared.removeAll(system);
     kept.sort(Comparator.comparing(KeptFileSystem::path));
     List<DataLocation> locations = new ArrayList<>();
     for (String path : directories) {
@@ -87,7 +93,12 @@ public final class LayoutSurvey {
               path, mount, hasFiles, bytes, status == null ? null : view.user(status.uid())));
     }
     return new MachineLayout(
-        stableNames(system), stableNames(others), kept, locations, processorLevel());
+        stableNames(system),
+        stableNames(others),
+        stableNames(shared),
+        kept,
+        locations,
+        processorLevel());
   }
 
   /** Only its own mount counts. Further ones are bind mounts, such as those of pods. */
@@ -159,24 +170,41 @@ public final class LayoutSurvey {
 
   /** Returns the whole disks among the devices. */
   private List<String> stableNames(Set<String> devices) throws IOException {
-    List<String> disks = new ArrayList<>();
+    Set<String> whole = new TreeSet<>();
+    Set<String> members = new TreeSet<>();
     for (String device : devices) {
+      List<String> below = names(sys.resolve(device).resolve("slaves"));
       if (!device.isEmpty()
           && !Files.exists(sys.resolve(device).resolve("partition"))
-          && names(sys.resolve(device).resolve("slaves")).isEmpty()) {
-        disks.add(stableName(device));
+          && (below.isEmpty() || actsAsDisk(device))) {
+        whole.add(device);
+        members.addAll(below);
       }
+    }
+    whole.removeAll(members);
+    List<String> disks = new ArrayList<>();
+    for (String device : whole) {
+      disks.add(stableName(device));
     }
     return disks;
   }
 
-  /** A world-wide name is the same in every release of udev. LVM's links name only the content. */
+  /** An installer offers a multipath device or a firmware RAID in place of its members. */
+  private boolean actsAsDisk(String device) throws IOException {
+    return mapperId(device).startsWith("mpath-")
+        || text(sys.resolve(device).resolve("md/metadata_version")).startsWith("external:");
+  }
+
+  /**
+   * A world-wide name is the same in every release of udev. LVM's links name only the content, and
+   * a name such as mpatha is given anew.
+   */
   private String stableName(String device) throws IOException {
     List<String> links = new ArrayList<>();
     for (String folder : List.of("/dev/disk/by-id/", "/dev/disk/by-path/")) {
       for (String name : names(at(folder))) {
         Path link = at(folder + name);
-        if (name.matches("(?!lvm-)[\\w.:+@-]+")
+        if (name.matches("(?!lvm-|dm-name-|md-name-)[\\w.:+@-]+")
             && Files.exists(link)
             && link.toRealPath().endsWith(device)) {
           links.add(name.matches("(wwn-|nvme-eui).*") ? 0 : links.size(), folder + name);

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param systemDisks the disks that a new system replaces; none if they cannot be seen
  * @param otherDisks all other disks with content
+ * @param sharedDisks those of the other disks that share a volume group or an array with the
+ *     system's
  * @param fileSystems those that are mounted from the other disks
  * @param processorLevel 1 to 3, as in x86-64-v2; null for other architectures
  */
 public record MachineLayout(
     List<String> systemDisks,
     List<String> otherDisks,
+    List<String> sharedDisks,
     List<KeptFileSystem> fileSystems,
     List<DataLocation> directories,
     @Nullable Integer processorLevel) {

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The system is on a logical volume on sda2. */
 class LayoutSurveyTest {
@@ -79,6 +81,7 @@ class LayoutSurveyTest {
             new MachineLayout.KeptFileSystem(
                 "/data", "2", "xfs", "noatime,inode64", 0, true, List.of("lvm2"), null));
     assertThat(layout.directories().get(0).isKept()).isTrue();
+    assertThat(layout.sharedDisks()).isEmpty();
     assertThat(layout.processorLevel()).isEqualTo(2);
   }
 
@@ -94,8 +97,27 @@ class LayoutSurveyTest {
   void theSystemsVolumeGroupAndEncryptionAreObstacles() throws IOException {
     volume("dm-1", "sdb", "LVM-" + "s".repeat(32) + "d".repeat(32));
     assertThat(survey().fileSystems().get(0).obstacle()).contains("volume group");
+    assertThat(survey().sharedDisks()).containsExactly("/dev/disk/by-path/pci-0:1");
 
     volume("dm-1", "sdb", "CRYPT-LUKS2-1");
     assertThat(survey().fileSystems().get(0).obstacle()).contains("encrypted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dm-2, dm/uuid, mpath-36001, dm-uuid-mpath-36001",
+    "md126, md/metadata_version, external:/md127/0, md-uuid-1:2"
+  })
+  void multipathAndFirmwareRaidAreNamedInPlaceOfTheirMembers(
+      String device, String file, String content, String link) throws IOException {
+    volume("dm-1", device, "LVM-" + "d".repeat(64));
+    put(root, "/dev/" + device, "");
+    put(root, "/sys/class/block/" + device + "/" + file, content);
+    put(root, "/sys/class/block/" + device + "/slaves/sdb", "");
+    for (String name : List.of("dm-name-mpatha", link)) {
+      Files.createSymbolicLink(root.resolve("dev/disk/by-id/" + name), Path.of("../../" + device));
+    }
+
+    assertThat(survey().otherDisks()).containsExactly("/dev/disk/by-id/" + link);
   }
 }

@@ -40,6 +40,11 @@ public class SessionException extends FailureException {
     return host;
   }
 
+  /** Returns the same failure for another host, which shares the bastion that has failed. */
+  public SessionException forHost(String other) {
+    return new SessionException(other, this);
+  }
+
   /** Checks whether the host may have counted a failed login. */
   public boolean isRefusedLogin() {
     return what().equals(LOGIN_REFUSED) || what().equals(SUDO_PASSWORD);
@@ -76,6 +81,36 @@ public class SessionException extends FailureException {
             case OTHER -> "a path cannot be read";
           },
           path.why());
+    }
+  }
+
+  /**
+   * Thrown if sshd or sudo has rejected a password. It is not sent again, so waiting is useless.
+   */
+  public static class RejectedPasswordException extends SessionException {
+    private static final long serialVersionUID = 1L;
+
+    public RejectedPasswordException(String host, String what, String why, String nextStep) {
+      super(host, what, why, nextStep);
+    }
+
+    @Override
+    public SessionException forHost(String other) {
+      return new RejectedPasswordException(other, what(), why(), nextStep());
+    }
+  }
+
+  /** Thrown if the key of an sshd is not trusted. No login was tried. */
+  public static class HostKeyException extends SessionException {
+    private static final long serialVersionUID = 1L;
+
+    public HostKeyException(String host, FailureException cause) {
+      super(host, cause);
+    }
+
+    @Override
+    public SessionException forHost(String other) {
+      return new HostKeyException(other, this);
     }
   }
 

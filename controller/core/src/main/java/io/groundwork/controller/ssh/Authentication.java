@@ -1,6 +1,7 @@
 package io.groundwork.controller.ssh;
 
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import io.groundwork.inventory.Secret;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 import net.schmizz.sshj.userauth.method.AuthKeyboardInteractive;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPassword;
-import net.schmizz.sshj.userauth.method.PasswordResponseProvider;
 import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.Resource;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Authentication {
   private static final String TOO_MANY = "Too many authentication failures";
+  private static final String PASSWORD = "the password";
   private final SshTarget sshTarget;
   private final Identities identities;
   private final Set<String> tried = new LinkedHashSet<>();
@@ -46,26 +47,72 @@ final class Authentication {
    * @throws SessionException if the server accepts none of the methods
    */
   void run(SSHClient client) throws TransportException {
-    for (Attempt attempt : attempts()) {
-      tried.add(attempt.label());
-      try {
-        client.auth(sshTarget.user(), attempt.method());
+    for (Attempt attempt : keyAttempts()) {
+      if (isAccepted(client, attempt)) {
         return;
-      } catch (IllegalStateException e) {
-        // sshj reports in this way that the server has closed the connection after the key
-        // exchange.
-        throw new TransportException("the server closed the connection before the login", e);
-      } catch (UserAuthException e) {
-        requireConnection(e);
       }
     }
-    throw refused(client.getUserAuth().getAllowedMethods());
+    Secret password = sshTarget.credentials().password();
+    if (password == null || !isPasswordAccepted(client, password)) {
+      throw refused(client.getUserAuth().getAllowedMethods());
+    }
+  }
+
+  /**
+   * Uses the second method only if the sshd lacks the first: each would count as a failed login.
+   */
+  private boolean isPasswordAccepted(SSHClient client, Secret password) throws TransportException {
+    if (isAccepted(client, new Attempt(new AuthPassword(new Password(password)), PASSWORD))) {
+      return true;
+    }
+    if (client.getUserAuth().getAllowedMethods().contains("password")) {
+      throw passwordRejected();
+    }
+    PasswordPrompt prompt = new PasswordPrompt(password);
+    if (isAccepted(client, new Attempt(new AuthKeyboardInteractive(prompt), PASSWORD))) {
+      return true;
+    }
+    if (prompt.explainsFailure()) {
+      throw passwordRejected();
+    }
+    return false;
+  }
+
+  private boolean isAccepted(SSHClient client, Attempt attempt) throws TransportException {
+    tried.add(attempt.label());
+    try {
+      client.auth(sshTarget.user(), attempt.method());
+      return true;
+    } catch (IllegalStateException e) {
+      // sshj reports in this way that the server has closed the connection after the key exchange.
+      throw new TransportException("the server closed the connection before the login", e);
+    } catch (UserAuthException e) {
+      requireConnection(attempt, e);
+      return false;
+    }
+  }
+
+  private SessionException passwordRejected() {
+    return new RejectedPasswordException(
+        sshTarget.host(),
+        SessionException.LOGIN_REFUSED,
+        rejected() + problems(),
+        "Check %1$s.user and %1$s.password, and whether faillock has locked the account. "
+                .formatted(sshTarget.bastion() ? "ssh.bastion" : "ssh")
+            + (sshTarget.user().equals("root")
+                ? "From EL9 on, and on Debian, sshd refuses root's password by default: use ssh.key, or a user with sudo. "
+                : "")
+            + sshTarget.configHint());
   }
 
   /** Returns if the attempt was only rejected, so that the next one can follow. */
-  private void requireConnection(UserAuthException failure) throws TransportException {
+  private void requireConnection(Attempt attempt, UserAuthException failure)
+      throws TransportException {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (String.valueOf(cause.getMessage()).contains(TOO_MANY)) {
+        if (!(attempt.method() instanceof Publickey)) {
+          throw passwordRejected();
+        }
         throw new SessionException(
             sshTarget.host(),
             SessionException.LOGIN_REFUSED,
@@ -126,7 +173,7 @@ final class Authentication {
   }
 
   /** Offers every key with its best algorithm before any with an older one. */
-  private List<Attempt> attempts() {
+  private List<Attempt> keyAttempts() {
     List<Attempt> attempts = new ArrayList<>();
     List<Attempt> older = new ArrayList<>();
     for (Identity identity : identities.inOrder()) {
@@ -137,14 +184,6 @@ final class Authentication {
       }
     }
     attempts.addAll(older);
-    Secret password = sshTarget.credentials().password();
-    if (password != null) {
-      PasswordFinder finder = new Password(password);
-      attempts.add(new Attempt(new AuthPassword(finder), "the password"));
-      attempts.add(
-          new Attempt(
-              new AuthKeyboardInteractive(new PasswordResponseProvider(finder)), "the password"));
-    }
     return attempts;
   }
 

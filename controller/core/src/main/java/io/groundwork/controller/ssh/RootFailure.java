@@ -2,6 +2,7 @@ package io.groundwork.controller.ssh;
 
 import io.groundwork.agent.platform.Fapolicyd;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,9 @@ final class RootFailure extends SessionException {
     return wantsTerminal;
   }
 
-  static RootFailure wrongPassword(SshTarget sshTarget) {
-    return of(
-        sshTarget,
+  static SessionException wrongPassword(SshTarget sshTarget) {
+    return new RejectedPasswordException(
+        sshTarget.host(),
         SUDO_PASSWORD,
         "sudo rejected the password of " + sshTarget.user(),
         "Set the correct password with sudo.password or --ask-sudo-password.");
@@ -44,7 +45,7 @@ final class RootFailure extends SessionException {
    * @param said the output on stdout
    * @param log the output on stderr, or all output if a terminal combines both
    */
-  static RootFailure of(
+  static SessionException of(
       SshTarget sshTarget, RootAccess rootAccess, String said, String log, @Nullable Integer exit) {
     String text = log.toLowerCase(Locale.ROOT);
     if (!rootAccess.direct() && text.contains("you must have a tty")) {
@@ -102,7 +103,7 @@ final class RootFailure extends SessionException {
         || text.contains("‘sudo’");
   }
 
-  private static RootFailure sudo(
+  private static SessionException sudo(
       SshTarget sshTarget, RootAccess rootAccess, String text, String log) {
     if (text.contains("password is required")
         || text.contains("no password was provided")

@@ -49,6 +49,7 @@ final class RootProcess implements AutoCloseable {
       SshConnection connection, RootAccess rootAccess, @Nullable Secret password, List<String> argv)
       throws IOException {
     SshTarget sshTarget = connection.sshTarget();
+    RejectedPasswords.SUDO.requireNotRejected(sshTarget, password);
     Command command =
         exec(connection, ShellQuoting.line(rootAccess.argv(argv)), rootAccess.terminal());
     CommandInput in = connection.input(command);
@@ -106,7 +107,11 @@ final class RootProcess implements AutoCloseable {
         }
       }
     }
-    throw failure(output.toString());
+    SessionException failure = failure(output.toString());
+    if (responder != null) {
+      RejectedPasswords.SUDO.record(sshTarget, responder.password, failure);
+    }
+    throw failure;
   }
 
   /** Reads the rest of the line. */

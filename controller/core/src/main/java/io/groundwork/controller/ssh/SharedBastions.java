@@ -83,8 +83,7 @@ final class SharedBastions {
     synchronized SshConnection connect(SshTarget bastion, SshOptions options) {
       SessionException earlier = failure;
       if (earlier != null) {
-        throw new SessionException(
-            bastion.host(), earlier.what(), earlier.why(), earlier.nextStep());
+        throw earlier.forHost(bastion.host());
       }
       SshConnection open = connection;
       if (open == null) {

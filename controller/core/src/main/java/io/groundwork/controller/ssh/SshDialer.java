@@ -2,6 +2,7 @@ package io.groundwork.controller.ssh;
 
 import com.hierynomus.sshj.key.KeyAlgorithm;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.HostKeyException;
 import io.groundwork.controller.ssh.SshConnection.SshOptions;
 import io.groundwork.controller.ssh.SshTarget.Proxy;
 import java.io.IOException;
@@ -57,6 +58,7 @@ final class SshDialer {
    *     errors
    */
   SshConnection login(SshTarget target, SshOptions options) {
+    RejectedPasswords.SSH.requireNotRejected(target, target.credentials().password());
     HostKeyCheck check = new HostKeyCheck(target, options.policy(), options.knownHosts());
     Login login = client -> new Authentication(target, privateKeys).run(client);
     Route route = route(target, options);
@@ -66,8 +68,9 @@ final class SshDialer {
       return connection;
     } catch (RuntimeException e) {
       route.close();
+      RejectedPasswords.SSH.record(target, target.credentials().password(), e);
       SessionException refusal = check.refusal();
-      throw refusal != null ? refusal : e;
+      throw refusal != null ? new HostKeyException(target.host(), refusal) : e;
     }
   }
 

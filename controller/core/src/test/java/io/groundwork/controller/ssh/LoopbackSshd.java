@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.Environment;
@@ -18,6 +19,7 @@ import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.keyboard.InteractiveChallenge;
 import org.apache.sshd.server.auth.keyboard.KeyboardInteractiveAuthenticator;
+import org.apache.sshd.server.auth.keyboard.UserAuthKeyboardInteractiveFactory;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
@@ -43,6 +45,7 @@ public final class LoopbackSshd implements AutoCloseable {
 
   private final SshServer server = SshServer.setUpDefaultServer();
   private final Map<String, String> passwords = new ConcurrentHashMap<>();
+  private final AtomicInteger wrongPasswords = new AtomicInteger();
   private volatile PublicKey accepted;
   private volatile CommandProgram program = (line, in, out, err) -> 0;
 
@@ -51,8 +54,7 @@ public final class LoopbackSshd implements AutoCloseable {
     server.setPort(0);
     server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
     server.setPublickeyAuthenticator((user, key, session) -> same(key, accepted));
-    server.setPasswordAuthenticator(
-        (user, password, session) -> password.equals(passwords.get(user)));
+    server.setPasswordAuthenticator((user, password, session) -> isRight(user, password));
     server.setCommandFactory((channel, line) -> new ProgramCommand(line));
     server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
   }
@@ -80,7 +82,8 @@ public final class LoopbackSshd implements AutoCloseable {
 
   /** Accepts passwords only by keyboard-interactive authentication. */
   public void requireKeyboardInteractive() {
-    server.setPasswordAuthenticator(null);
+    // Like OpenSSH, it does not list a method that is switched off.
+    server.setUserAuthFactories(List.of(UserAuthKeyboardInteractiveFactory.INSTANCE));
     server.setKeyboardInteractiveAuthenticator(
         new KeyboardInteractiveAuthenticator() {
           @Override
@@ -93,7 +96,7 @@ public final class LoopbackSshd implements AutoCloseable {
 
           @Override
           public boolean authenticate(ServerSession session, String user, List<String> answers) {
-            return answers.size() == 1 && answers.get(0).equals(passwords.get(user));
+            return answers.size() == 1 && isRight(user, answers.get(0));
           }
         });
   }
@@ -105,6 +108,19 @@ public final class LoopbackSshd implements AutoCloseable {
 
   public void run(CommandProgram next) {
     program = next;
+  }
+
+  /** Returns how many failures pam_faillock would have counted. */
+  public int wrongPasswords() {
+    return wrongPasswords.get();
+  }
+
+  private boolean isRight(String user, String password) {
+    boolean isRight = password.equals(passwords.get(user));
+    if (!isRight) {
+      wrongPasswords.incrementAndGet();
+    }
+    return isRight;
   }
 
   private static boolean same(PublicKey a, PublicKey b) {

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.console;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.function.LongSupplier;
 /**
  * Does not repeat a login that SSH or sudo has refused, because three of them may lock the account.
  * A host that has accepted the login before gets one more attempt after a minute: while it boots,
- * it refuses all users but root.
+ * it refuses all users but root. A rejected password is final.
  */
 final class LoginLimit implements Connector {
   private static final Duration BOOT = Duration.ofMinutes(1);
@@ -47,7 +48,7 @@ final class LoginLimit implements Connector {
       if (!e.isRefusedLogin()) {
         throw e;
       }
-      boolean isFinal = !accepting.remove(host.name());
+      boolean isFinal = !accepting.remove(host.name()) || e instanceof RejectedPasswordException;
       String next = e.nextStep().strip() + (isFinal ? " Then start the console again." : "");
       SessionException failure = new SessionException(host.name(), e.what(), e.why(), next);
       refused.put(host.name(), new RefusedLogin(failure, nanos.getAsLong(), isFinal));

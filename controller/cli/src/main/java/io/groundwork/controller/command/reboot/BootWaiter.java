@@ -11,7 +11,9 @@ import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.HostKeyException;
 import io.groundwork.controller.session.SessionException.NoAnswerException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +57,7 @@ public final class BootWaiter {
           String text = "no answer; it may be booting, and has " + Format.age(limit.toSeconds());
           context.note(host.name(), RebootHost.COMPONENT, Format.WAITING + text);
         }
-        if (!pause(start, limit)) {
+        if (!pause(start, limit, e)) {
           throw e;
         }
       }
@@ -63,19 +65,23 @@ public final class BootWaiter {
   }
 
   /**
-   * Opens a session when the machine has another boot id. Every error of the connection counts as
-   * not yet: while a machine boots, logins are refused, and an sshd with another key may wait for
-   * the passphrase of its disk.
+   * Opens a session when the machine has another boot id. Every error but a rejected password
+   * counts as not yet: while a machine boots, logins are refused, and an sshd with another key may
+   * wait for the passphrase of its disk.
    *
    * @throws RunAbortedException if it stays away; that has been reported
    */
   Session awaitNewBoot(Host host, String formerBoot) {
     long start = ticker.nanos();
     String why = "";
-    while (pause(start, timeout)) {
+    SessionException last = null;
+    while (pause(start, timeout, last)) {
       try {
         return connect(host, formerBoot);
+      } catch (RejectedPasswordException e) {
+        throw context.refuse(giveUp(e));
       } catch (SessionException e) {
+        last = e;
         why = e.what() + ": " + e.why();
         context.report(new Event.Progress(host.name(), "waiting for the new boot; " + e.what()));
       }
@@ -114,15 +120,33 @@ public final class BootWaiter {
         host.name(), "not booted", why, "Run the command again when the machine is up.");
   }
 
-  /** Waits before the next attempt. Returns false if the time is over. */
-  public boolean pause(long start, Duration limit) {
+  /** Says why a wait ends early. */
+  public static Event.Failed giveUp(RejectedPasswordException rejection) {
+    return new Event.Failed(
+        rejection.host(),
+        rejection.what(),
+        rejection.why() + "; it is not sent again, which could lock the account",
+        rejection.nextStep()
+            + " When the machine is up and the login works, run the same command again: it continues here.",
+        ExitCodes.UNREACHABLE);
+  }
+
+  /**
+   * Waits before the next attempt. Returns false if the time is over.
+   *
+   * @param last why the last attempt has failed. From version 9.8 on, OpenSSH blocks an address
+   *     whose connections often end without a login
+   */
+  public boolean pause(long start, Duration limit, @Nullable SessionException last) {
     context.cancellation().throwIfCancelled();
     long passed = ticker.nanos() - start;
     if (passed >= limit.toNanos()) {
       return false;
     }
-    long pause =
-        Math.min(LONGEST_PAUSE.toNanos(), Math.max(SHORTEST_PAUSE.toNanos(), passed / SHARE));
+    boolean isPenalized =
+        last != null && (last.isRefusedLogin() || last instanceof HostKeyException);
+    Duration shortest = isPenalized ? LONGEST_PAUSE : SHORTEST_PAUSE;
+    long pause = Math.min(LONGEST_PAUSE.toNanos(), Math.max(shortest.toNanos(), passed / SHARE));
     try {
       ticker.wait(Duration.ofNanos(pause));
     } catch (InterruptedException e) {

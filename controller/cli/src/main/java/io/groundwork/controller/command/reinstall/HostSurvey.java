@@ -113,6 +113,21 @@ record HostSurvey(Host host, Facts facts, List<Declared> declared, MachineLayout
     return disk.matches("/dev/disk/by-(id|path)/[\\w.:+@-]+");
   }
 
+  /** Returns the data directories that a rebuild fills again, with their sizes in bytes. */
+  Map<String, Long> copiedAgain() {
+    Map<String, Long> sizes = new TreeMap<>();
+    for (DataLocation each : layout.directories()) {
+      Long bytes = each.systemBytes();
+      if (bytes != null
+          && each.hasFiles()
+          && uses(each).stream()
+              .allMatch(use -> use.directory().kind() == DataDirectory.Kind.MEMBER)) {
+        sizes.put(each.path(), bytes);
+      }
+    }
+    return sizes;
+  }
+
   /** Returns the lines of the survey. */
   List<String> describe() {
     List<String> lines = new ArrayList<>();
@@ -133,14 +148,13 @@ record HostSurvey(Host host, Facts facts, List<Declared> declared, MachineLayout
                   .formatted(each.path(), each.type(), each.uuid(), Format.bytes(each.usedBytes()))
               + (mounts().contains(each)
                   ? " with " + list(data, "its files") + "; options " + options(each)
-                  : ", which has no data directory, and is mounted again only if baseline.disks lists it"));
+                  : ", which has no data directory, and is mounted again only if baseline.disks lists it")
+              + (each.obstacle() == null ? "" : "; but " + each.obstacle()));
     }
     for (DataLocation each : layout.directories()) {
       Long bytes = each.systemBytes();
       if (bytes != null && each.hasFiles()) {
-        boolean isCopied =
-            uses(each).stream()
-                .allMatch(use -> use.directory().kind() == DataDirectory.Kind.MEMBER);
+        boolean isCopied = copiedAgain().containsKey(each.path());
         lines.add(
             "%s %s, which is on the system disk: %s (%d bytes)"
                 .formatted(

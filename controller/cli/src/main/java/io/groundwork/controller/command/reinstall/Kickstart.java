@@ -9,7 +9,6 @@ final class Kickstart {
       """
       ignoredisk --only-use=%1$s
       clearpart --all --initlabel --drives=%1$s
-      bootloader --boot-drive=%2$s
       """;
 
   /** An installer without a limit would take all disks. */
@@ -22,6 +21,14 @@ final class Kickstart {
       %end
       """;
 
+  /** Kept keys of CentOS 7 are readable by a group whose id changes, and sshd then refuses them. */
+  private static final String HOST_KEYS =
+      """
+      %post
+      find /etc/ssh -name 'ssh_host_*_key' -exec chown root:root {} + -exec chmod 0600 {} +
+      %end
+      """;
+
   private Kickstart() {}
 
   static String of(HostSurvey survey) {
@@ -29,18 +36,15 @@ final class Kickstart {
         new StringBuilder(
             "# Written by Groundwork for "
                 + survey.host().name()
-                + ". Use it in place of ignoredisk, clearpart, zerombr and bootloader.\n");
+                + ". Use it in place of ignoredisk, clearpart and zerombr, before your own packages section.\n");
     survey
         .layout()
         .otherDisks()
         .forEach(disk -> text.append("# Keep ").append(disk.replaceAll("\\s", " ")).append('\n'));
     List<String> disks = survey.layout().systemDisks();
     text.append(
-        survey.hasStableSystemDisk()
-            ? CONFINED.formatted(String.join(",", disks), disks.get(0))
-            : REFUSED);
-    // A minimal installation lacks tar, which unpacks the agent.
-    text.append("%packages\ntar\n");
+        survey.hasStableSystemDisk() ? CONFINED.formatted(String.join(",", disks)) : REFUSED);
+    text.append(HOST_KEYS).append("%packages\n");
     Stream.of("lvm2", "mdadm")
         .filter(
             name ->

@@ -8,6 +8,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.HostKeyException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
@@ -115,17 +116,19 @@ public record NewHostKeys(HostKeys keys, Map<String, String> given, Path folder)
             .findFirst()
             .orElseThrow(
                 () ->
-                    new SessionException(
+                    new HostKeyException(
                         host.name(),
-                        "host key not confirmed",
-                        compared.place()
-                            + " presented "
-                            + compared.presented()
-                            + ", and "
-                            + (named == null
-                                ? "no fingerprint was handed back"
-                                : "the fingerprint that was handed back is " + named),
-                        advice(host)));
+                        new SessionException(
+                            host.name(),
+                            "host key not confirmed",
+                            compared.place()
+                                + " presented "
+                                + compared.presented()
+                                + ", and "
+                                + (named == null
+                                    ? "no fingerprint was handed back"
+                                    : "the fingerprint that was handed back is " + named),
+                            advice(host))));
     String saved =
         keys.accept(host, key)
             .map(old -> "; the previous known_hosts file was saved as " + old)

@@ -194,6 +194,13 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     for (String name : order) {
       HostSurvey survey = round.surveys().get(round.names().indexOf(name));
       survey.describe().forEach(line -> context.note(name, COMPONENT, line));
+      List<String> packages = round.packages(name);
+      if (!packages.isEmpty()) {
+        context.note(
+            name,
+            COMPONENT,
+            "its new system needs repositories with " + String.join(", ", packages));
+      }
       String directory = options.kickstartDirectory();
       if (directory != null) {
         context.note(

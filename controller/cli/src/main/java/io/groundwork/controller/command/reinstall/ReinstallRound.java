@@ -1,10 +1,13 @@
 package io.groundwork.controller.command.reinstall;
 
+import io.groundwork.agent.resource.Packages;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootPreflight;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -88,8 +91,33 @@ record ReinstallRound(
     if (hosts().stream().anyMatch(host -> host.has(Broker.NAME))) {
       findings.addAll(PendingUsers.refuseUnlisted(all));
     }
-    surveys.forEach(survey -> findings.addAll(new SurveyChecks(context, all, survey).all()));
+    for (HostSurvey survey : surveys) {
+      Host host = survey.host();
+      List<RequiredPort> ports =
+          context.runInputs().components().values().stream()
+              .filter(each -> host.has(each.schema().name()))
+              .flatMap(each -> each.requirements(all.inventory(), host).ports().stream())
+              .toList();
+      findings.addAll(new SurveyChecks(context, all, survey).all());
+      findings.addAll(new NewSystemChecks(survey).all(ports, resources(host.name())));
+    }
     return findings;
+  }
+
+  /** Returns the packages that the new system must be able to install. */
+  List<String> packages(String host) {
+    return resources(host).stream()
+        .filter(Packages.class::isInstance)
+        .flatMap(each -> ((Packages) each).wanted().stream())
+        .map(Packages.Wanted::toString)
+        .distinct()
+        .toList();
+  }
+
+  private List<Resource> resources(String host) {
+    return preflight.services().installPhases().stream()
+        .flatMap(phase -> phase.resourcesByHost().getOrDefault(host, List.of()).stream())
+        .toList();
   }
 
   @Override

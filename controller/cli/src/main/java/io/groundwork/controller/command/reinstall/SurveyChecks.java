@@ -67,7 +67,7 @@ final class SurveyChecks {
             "Groundwork could not mount " + path + " again",
             why,
             "Reinstall this machine by hand, mount its disks, and run groundwork rebuild. "
-                + leaveOut());
+                + leaveOut(host));
   }
 
   private void checkCopy(Declared use) {
@@ -85,7 +85,7 @@ final class SurveyChecks {
                     use.directory().path() + " would be lost with the system disk",
                     why,
                     "Move it to a disk of its own (docs/rebuild.md); a topic can get more replicas instead. "
-                        + leaveOut()));
+                        + leaveOut(host)));
   }
 
   /** A gate that is only not open yet may be waiting for this host to stop. */
@@ -94,19 +94,29 @@ final class SurveyChecks {
     String seen = "its " + recovery.component() + " could not be rebuilt";
     Refusal refusal = recovery.refusal().orElse(null);
     if (refusal != null) {
-      check.error(seen, refusal.why(), refusal.next() + " " + leaveOut());
+      check.error(seen, refusal.why(), refusal.next() + " " + leaveOut(host));
       return;
     }
     for (Gate gate : recovery.othersHealthyGates()) {
       if (gate.check(context.sessionPool()) instanceof Verdict.Never never) {
         check.error(
-            seen, never.why(), "Give the cluster at least three healthy members. " + leaveOut());
+            seen,
+            never.why(),
+            "Give the cluster at least three healthy members. " + leaveOut(host));
       }
     }
   }
 
   private void checkTraps() {
     MachineLayout layout = survey.layout();
+    if (!layout.sharedDisks().isEmpty()) {
+      new HostCheck(findings, host, "system-volumes")
+          .warning(
+              "the system disk shares a volume group or an array with "
+                  + String.join(", ", layout.sharedDisks()),
+              "clearing the system disk breaks it, so its volumes there are not kept",
+              "Save their files, or give them a group of their own with vgsplit.");
+    }
     if (!survey.hasStableSystemDisk()
         || !layout.otherDisks().stream().allMatch(HostSurvey::isStable)) {
       new HostCheck(findings, host, "disk-names")
@@ -164,7 +174,7 @@ final class SurveyChecks {
     }
   }
 
-  private String leaveOut() {
+  static String leaveOut(String host) {
     return "--limit '!" + host + "' leaves the machine out.";
   }
 }

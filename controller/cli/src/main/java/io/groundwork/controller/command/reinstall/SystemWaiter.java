@@ -9,6 +9,8 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.HostKeyException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.HashSet;
@@ -32,15 +34,16 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
 
   /**
    * Waits for the new system, and returns what was seen last. The run then has a session with
-   * either system. Every error counts as not yet: an installer may run an sshd with a key of its
-   * own.
+   * either system. Every error but a rejected password counts as not yet: an installer may run an
+   * sshd with a key of its own.
    */
   Sighting await(Duration timeout) {
     BootWaiter waiter = new BootWaiter(context, timeout);
     long start = context.runInputs().ticker().nanos();
     Set<String> reported = new HashSet<>();
     Sighting seen = look(waiter);
-    while (!(seen instanceof NewSystem) && waiter.pause(start, timeout)) {
+    while (!(seen instanceof NewSystem)
+        && waiter.pause(start, timeout, seen instanceof NoLogin none ? none.cause() : null)) {
       String text = describe(seen);
       if (reported.add(text)) {
         context.note(
@@ -70,8 +73,7 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
       copies.writeElsewhere(host, progress);
     }
     try {
-      keys.trust(context, host, progress);
-      Session session = waiter.connect(host, null);
+      Session session = connect(waiter, progress);
       context.sessionPool().add(session);
       Facts facts = session.gatherFacts(List.of(ReinstallRecord.EVIDENCE, ANACONDA));
       if (facts.files().containsKey(ANACONDA)) {
@@ -89,8 +91,20 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
                   .of(host)
                   .hasNewSystem();
       return isOld ? new OldSystem() : new NewSystem();
+    } catch (RejectedPasswordException e) {
+      throw context.refuse(BootWaiter.giveUp(e));
     } catch (SessionException e) {
       return new NoLogin(e);
+    }
+  }
+
+  /** Scans the keys only after a mismatch, because sshd penalizes connections without a login. */
+  private Session connect(BootWaiter waiter, HostProgress progress) {
+    try {
+      return waiter.connect(host.withStrictHostKeys(), null);
+    } catch (HostKeyException e) {
+      keys.trust(context, host, progress);
+      return waiter.connect(host, null);
     }
   }
 }

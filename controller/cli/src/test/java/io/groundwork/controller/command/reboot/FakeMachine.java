@@ -33,7 +33,8 @@ public final class FakeMachine {
   boolean needsReboot;
   boolean refusesReboot;
   public long clockOffset;
-  public MachineLayout layout = new MachineLayout(List.of(), List.of(), List.of(), List.of(), null);
+  public MachineLayout layout =
+      new MachineLayout(List.of(), List.of(), List.of(), List.of(), List.of(), null);
   Runnable atBoot = () -> {};
 
   private final ActionJournal journal;

@@ -6,6 +6,7 @@ import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.node.MachineLayout;
 import io.groundwork.agent.node.MachineLayout.DataLocation;
 import io.groundwork.agent.node.MachineLayout.KeptFileSystem;
+import io.groundwork.agent.resource.Packages;
 import io.groundwork.controller.component.Verdict;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,14 +45,17 @@ class HostSurveyTest extends ReinstallScenario {
         .contains(
             "\nignoredisk --only-use=/dev/disk/by-id/wwn-1\n",
             "--drives=/dev/disk/by-id/wwn-1\n",
-            "\nlvm2\n");
+            "\nlvm2\n",
+            "chmod 0600")
+        .doesNotContain("bootloader", "$");
     assertThat(applied).isEmpty();
   }
 
   @Test
   void withoutAStableNameTheFragmentStopsTheInstaller() {
     machines.get("a").layout =
-        new MachineLayout(List.of("/dev/sda"), List.of(), List.of(DISK), List.of(KEPT), null);
+        new MachineLayout(
+            List.of("/dev/sda"), List.of(), List.of(), List.of(DISK), List.of(KEPT), null);
 
     assertThat(survey()).isEqualTo(2);
     assertThat(output()).contains("disk-names");
@@ -96,5 +100,34 @@ class HostSurveyTest extends ReinstallScenario {
             new AtomicReference<>(new Verdict.Never("the only member"))));
 
     assertRefused("the only member");
+  }
+
+  @Test
+  void itNamesTheRoomAndThePackagesThatTheNewSystemNeeds() {
+    layOut("b", DISK, new DataLocation(DATA, "/", true, 300_000_000_000L, null), 3);
+    node("b").facts.os("centos", "7");
+    scenario.phase(
+        broker,
+        "Packages",
+        new Packages("broker", List.of(new Packages.Wanted("jq", "1.6-2.el7", false))));
+
+    assertThat(survey()).isEqualTo(2);
+    assertThat(output())
+        .containsOnlyOnce("new-space")
+        .contains(
+            "needs 300",
+            "GB free for /data/broker",
+            "repositories with jq",
+            "old system: the package jq");
+  }
+
+  @Test
+  void aDiskInTheSystemsVolumeGroupIsNamedEvenWithoutData() {
+    List<String> home = List.of("/dev/sdc");
+    machines.get("a").layout =
+        new MachineLayout(List.of("/dev/sda"), home, home, List.of(DISK), List.of(KEPT), null);
+
+    assertThat(survey()).isEqualTo(2);
+    assertThat(output()).contains("shares a volume group or an array with /dev/sdc");
   }
 }

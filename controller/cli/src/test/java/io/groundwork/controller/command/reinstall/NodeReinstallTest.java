@@ -79,7 +79,8 @@ class NodeReinstallTest {
   }
 
   private void layOut(List<KeptFileSystem> kept, DataLocation etcd) {
-    machines.get("cp1").layout = new MachineLayout(List.of(), List.of(), kept, List.of(etcd), null);
+    machines.get("cp1").layout =
+        new MachineLayout(List.of(), List.of(), List.of(), kept, List.of(etcd), null);
   }
 
   private Answer answer(String host, NodeQuery<?> query) {

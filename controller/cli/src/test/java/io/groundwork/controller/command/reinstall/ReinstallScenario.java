@@ -22,6 +22,7 @@ import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.HostKeyException;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,8 @@ abstract class ReinstallScenario implements HostKeys {
   @TempDir Path folder;
   String operator = "ann";
   boolean again;
+  final AtomicInteger keyScans = new AtomicInteger();
+  Consumer<String> onLogin = host -> {};
   UserConsent consent = UserConsent.GIVEN;
   Function<String, Optional<String>> program = this::replaceSystem;
 
@@ -97,6 +101,7 @@ abstract class ReinstallScenario implements HostKeys {
         new MachineLayout(
             List.of("/dev/disk/by-id/wwn-1"),
             List.of("/dev/disk/by-id/wwn-2"),
+            List.of(),
             List.of(disk),
             List.of(data),
             processor);
@@ -172,9 +177,11 @@ abstract class ReinstallScenario implements HostKeys {
   }
 
   private Session login(Host host) {
-    if (!compare(host).trusted()) {
-      throw new SessionException(host.name(), "host key changed", "", "");
+    if (!known.get(host.name()).equals(presented.get(host.name()))) {
+      throw new HostKeyException(
+          host.name(), new SessionException(host.name(), "host key changed", "", ""));
     }
+    onLogin.accept(host.name());
     return node(host.name()).open();
   }
 
@@ -203,6 +210,7 @@ abstract class ReinstallScenario implements HostKeys {
 
   @Override
   public HostKeys.Comparison compare(Host host) {
+    keyScans.incrementAndGet();
     var old = List.of(new HostKeys.Key("ssh-ed25519", "", known.get(host.name())));
     var now = List.of(new HostKeys.Key("ssh-ed25519", "", presented.get(host.name())));
     return new HostKeys.Comparison(host.address(), folder, old, now, old.equals(now));

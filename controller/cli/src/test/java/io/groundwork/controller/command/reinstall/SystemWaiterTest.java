@@ -1,0 +1,44 @@
+package io.groundwork.controller.command.reinstall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.session.SessionException;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class SystemWaiterTest extends ReinstallScenario {
+  private final AtomicInteger refusals = new AtomicInteger();
+
+  private void newSystemAnswers(SessionException refusal) {
+    afterReplacing(
+        replaced ->
+            onLogin =
+                host -> {
+                  refusals.incrementAndGet();
+                  throw refusal;
+                });
+  }
+
+  @Test
+  void aRejectedPasswordEndsTheWaitAndTheSameCommandContinues() {
+    newSystemAnswers(new RejectedPasswordException("a", SessionException.SUDO_PASSWORD, "", ""));
+    assertThat(reinstall()).isEqualTo(4);
+    assertThat(refusals).hasValue(1);
+    assertThat(output()).contains("could lock the account", "run the same command again");
+
+    onLogin = host -> {};
+    program = this::replaceSystem;
+    assertThat(reinstall()).as(this::output).isZero();
+    assertThat(calledFor()).isEqualTo(HOSTS);
+  }
+
+  @Test
+  void aRejectedKeyIsOfferedEveryTenSecondsWithoutFurtherScans() {
+    newSystemAnswers(new SessionException("a", SessionException.LOGIN_REFUSED, "", ""));
+
+    assertThat(reinstall()).isEqualTo(4);
+    assertThat(refusals).hasValue(1 + 5 * 6);
+    assertThat(keyScans).as("one for each system").hasValue(2);
+  }
+}
