@@ -7,8 +7,10 @@ import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,13 +41,19 @@ final class DiskChecks {
       Findings findings) {
     Facts facts = planContext.facts(host);
     List<String> all = new ArrayList<>(SYSTEM);
+    List<String> javaServices = new ArrayList<>();
     for (Component component : components) {
       if (host.has(component.schema().name())) {
-        all.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
+        HostRequirements needs = component.requirements(planContext.inventory(), host);
+        all.addAll(needs.writtenDirectories());
+        if (needs.heapBytes() > 0) {
+          javaServices.add(component.schema().name());
+        }
       }
     }
     writable(new HostCheck(findings, host.name(), "writable"), facts, all);
     inodes(new HostCheck(findings, host.name(), "inodes"), facts, condition, all);
+    LogFile.check(new HostCheck(findings, host.name(), "log-space"), facts, javaServices);
     if (host.has("jdk")) {
       temporary(new HostCheck(findings, host.name(), "tmp-exec"), facts);
     }

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
+import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
@@ -135,6 +136,9 @@ final class GatherFacts {
         HostRequirements requirements = component.requirements(runInputs.inventory(), host);
         paths.addAll(requirements.evidencePaths());
         targets.addAll(requirements.takeovers());
+        if (requirements.heapBytes() > 0) {
+          paths.addAll(LogFile.evidence(component.schema().name()));
+        }
       }
     }
     if (targets.isEmpty()) {

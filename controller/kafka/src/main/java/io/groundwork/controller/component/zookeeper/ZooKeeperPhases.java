@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
@@ -101,7 +102,14 @@ final class ZooKeeperPhases {
     work.add(
         new File(
             CFG, cfg, "root", USER, "0640", InventorySecrets.in(cfg, planContext.inventory())));
-    work.add(new File(log.path(), log.content(), "root", USER, "0640", false));
+    work.add(
+        new File(
+            log.path(),
+            log.content(planContext.facts(member.host())),
+            "root",
+            USER,
+            "0640",
+            false));
     work.add(new File(id.path(), id.content(member.id()), USER, USER, "0644", false));
     work.addAll(keptFiles(member).copies());
     if (isDynamic()) {
@@ -192,8 +200,8 @@ final class ZooKeeperPhases {
               "/etc/zookeeper/log4j.properties", "log4j.properties", "log4j.configuration=file:");
     }
 
-    String content() {
-      return Templates.render("zookeeper/" + template, LogFile.of(ZooKeeper.NAME));
+    String content(Facts facts) {
+      return Templates.render("zookeeper/" + template, LogFile.of(ZooKeeper.NAME, facts));
     }
 
     String option() {

@@ -89,7 +89,12 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     files.add(WorkerProperties.file(planContext.inventory(), workers, worker, plugins));
     files.add(
         new File(
-            process.logConfigPath(), process.logConfig().content(), "root", NAME, "0640", false));
+            process.logConfigPath(),
+            process.logConfig(planContext.facts(worker.host())).content(),
+            "root",
+            NAME,
+            "0640",
+            false));
     if (agent != null) {
       String rules = Templates.render("kafkaconnect/jmx.yaml", agent);
       files.add(new File(agent.configPath(), rules, "root", "root", "0644", false));

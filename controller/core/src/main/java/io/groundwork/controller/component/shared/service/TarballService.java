@@ -202,8 +202,7 @@ public final class TarballService {
         .filter(member -> member.unit().equals(unit.name()))
         .findFirst()
         .map(
-            member ->
-                new Takeover(member.target(), unit.user(), own, files, LogFile.of(name).path()));
+            member -> new Takeover(member.target(), unit.user(), own, files, LogFile.pathOf(name)));
   }
 
   private List<Resource> unpack() {

@@ -72,9 +72,9 @@ public record KafkaProcess(String service, Version version, String tmp) {
   }
 
   /** Returns the logging configuration. */
-  public File logConfig() {
+  public File logConfig(Facts facts) {
     String template = usesLog4j2() ? "kafka/log4j2.yaml" : "kafka/log4j.properties";
-    String text = Templates.render(template, LogFile.of(service));
+    String text = Templates.render(template, LogFile.of(service, facts));
     return new File(logConfigPath(), text, "root", Broker.NAME, "0640", false);
   }
 
@@ -88,7 +88,7 @@ public record KafkaProcess(String service, Version version, String tmp) {
   /** Returns the files of {@link #inputs}, and the certificates of the host. */
   public List<Resource> files(
       PlanContext planContext, Host host, File properties, @Nullable JmxAgent agent) {
-    List<Resource> files = new ArrayList<>(List.of(properties, logConfig()));
+    List<Resource> files = new ArrayList<>(List.of(properties, logConfig(planContext.facts(host))));
     if (agent != null) {
       files.add(agent.config());
     }
