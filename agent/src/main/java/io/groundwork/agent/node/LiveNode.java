@@ -27,6 +27,7 @@ import java.util.function.Function;
  */
 public final class LiveNode extends LiveView implements Node {
   private static final String NEW = ".groundwork-new";
+  private static final Duration LABEL_LIMIT = Duration.ofSeconds(30);
 
   private final ArchiveFetcher fetcher;
   private final Function<NodeQuery<?>, Answer> queryHandler;
@@ -67,6 +68,7 @@ public final class LiveNode extends LiveView implements Node {
     try (SafeDirectory parent = SafeWalk.open(root, pathEntry.parent());
         StagingDirectory staging = StagingDirectory.in(parent, "." + pathEntry.name() + NEW)) {
       staging.directory().create(staging.name(), content);
+      keepLabel(parent, pathEntry.name(), staging.name());
       staging.directory().chown(staging.name(), uid, gid);
       staging.directory().chmod(staging.name(), mode);
       try {
@@ -88,6 +90,36 @@ public final class LiveNode extends LiveView implements Node {
   @Override
   public InputStream open(String path) throws IOException {
     return Files.newInputStream(at(path), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /**
+   * Gives a new file the SELinux label of the one that it replaces, in place of its directory's.
+   */
+  private void keepLabel(SafeDirectory parent, String name, String staged) throws IOException {
+    if (!Files.exists(at("/sys/fs/selinux/enforce")) || !parent.isSafeByPath()) {
+      return;
+    }
+    PosixFileAttributes replaced = parent.attributes(name);
+    if (replaced == null || !replaced.isRegularFile()) {
+      return;
+    }
+    String file = parent.path().resolve(staged).toString();
+    CommandResult shown =
+        run(LABEL_LIMIT, List.of("stat", "-c", "%C", parent.path().resolve(name).toString(), file));
+    List<String> types =
+        shown
+            .output()
+            .lines()
+            .map(label -> label.replaceFirst("[^:]*:[^:]*:([^:]*).*", "$1"))
+            .distinct()
+            .toList();
+    // stat fails for a file without a label.
+    if (shown.ok() && types.size() == 2 && !types.get(0).equals("unlabeled_t")) {
+      CommandResult changed = run(LABEL_LIMIT, List.of("chcon", "-t", types.get(0), file));
+      if (!changed.ok()) {
+        throw new IOException(name + " cannot keep its SELinux label: " + changed.output().strip());
+      }
+    }
   }
 
   private static boolean isBusy(FileSystemException e) {

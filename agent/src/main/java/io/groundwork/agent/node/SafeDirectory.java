@@ -57,7 +57,7 @@ final class SafeDirectory implements Closeable {
     return new SafeDirectory(
         secure(stream.newDirectoryStream(Path.of(name), LinkOption.NOFOLLOW_LINKS), child),
         child,
-        reachedSafely && isTrusted());
+        isSafeByPath());
   }
 
   private static SecureDirectoryStream<Path> secure(DirectoryStream<Path> stream, Path path)
@@ -94,6 +94,11 @@ final class SafeDirectory implements Closeable {
     return (own.owner().equals(OwnerIds.root()) || own.owner().equals(OwnerIds.self()))
         && !permissions.contains(PosixFilePermission.GROUP_WRITE)
         && !permissions.contains(PosixFilePermission.OTHERS_WRITE);
+  }
+
+  /** Returns whether only root can change what the paths of its entries lead to. */
+  boolean isSafeByPath() throws IOException {
+    return reachedSafely && isTrusted();
   }
 
   /** Returns the names in no particular order. Can be called only once. */
@@ -159,7 +164,7 @@ final class SafeDirectory implements Closeable {
   void chmod(String name, int mode) throws IOException {
     if ((mode & ~0777) == 0) {
       view(name).setPermissions(OwnerIds.permissions(mode));
-    } else if (reachedSafely && isTrusted()) {
+    } else if (isSafeByPath()) {
       Files.setAttribute(path.resolve(name), "unix:mode", mode, LinkOption.NOFOLLOW_LINKS);
     } else {
       throw new IOException(

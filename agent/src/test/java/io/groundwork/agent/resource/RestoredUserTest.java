@@ -9,6 +9,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class RestoredUserTest {
       units.add(argv.get(1) + " " + argv.get(argv.size() - 1));
       return new CommandResult(0, "");
     }
-    if (!argv.get(0).equals("find")) {
+    if (!List.of("find", "setcap", "getcap").contains(argv.get(0))) {
       return machine.run(limit, argv);
     }
     CommandResult found =
@@ -56,7 +57,7 @@ class RestoredUserTest {
             .run(
                 limit,
                 argv.stream()
-                    .map(word -> word.matches("/[a-z]*") ? machine.at(word).toString() : word)
+                    .map(word -> word.matches("/[a-z/]*") ? machine.at(word).toString() : word)
                     .toList());
     return new CommandResult(found.exitCode(), found.output().replace(machine.root.toString(), ""));
   }
@@ -90,5 +91,18 @@ class RestoredUserTest {
     assertThatThrownBy(() -> kafka.apply(node, Drift.NONE))
         .hasMessageContaining("chrony must give up uid 996, but its process 7");
     assertThat(node.stat("/usr/bin/chronyc").uid()).isEqualTo(996);
+  }
+
+  @Test
+  void aProgramKeepsItsCapabilities() throws IOException {
+    machine.put("/usr/sbin/getcap", "");
+    node.chmod("/usr/bin/chronyc", 0750);
+    CheckedCommand.run(node, List.of("setcap", "cap_net_bind_service=p", "/usr/bin/chronyc"));
+
+    kafka.apply(node, Drift.NONE);
+
+    assertThat(node.stat("/usr/bin/chronyc").gid()).isEqualTo(993);
+    assertThat(run(Duration.ofMinutes(1), List.of("getcap", "/usr/bin/chronyc")).output())
+        .contains("cap_net_bind_service");
   }
 }

@@ -199,7 +199,7 @@ public final class TempMachine implements CommandRunner {
     return switch (argv.get(0)) {
       case "systemctl" -> argv.get(1).equals("show");
       case "firewall-cmd" -> FakeFirewalld.isQuery(argv);
-      case "blkid", "wipefs" -> true;
+      case "blkid", "wipefs", "stat" -> true;
       case "env" -> argv.contains("-s");
       default -> false;
     };
@@ -289,6 +289,7 @@ public final class TempMachine implements CommandRunner {
       case "firewall-cmd" -> firewalld.run(argv);
       case "blkid", "wipefs", "mkfs.xfs", "mount" -> disks.run(argv);
       case "ctr", "kubeadm", "kubectl", "ip" -> kubernetes.run(argv);
+      case "stat" -> new CommandResult(0, "system_u:object_r:etc_t:s0\n".repeat(2));
       case "setenforce" -> {
         put("/sys/fs/selinux/enforce", argv.get(1) + "\n");
         yield new CommandResult(0, "");

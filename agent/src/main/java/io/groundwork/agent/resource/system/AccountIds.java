@@ -133,18 +133,33 @@ public record AccountIds(Node node, Table table) {
   }
 
   /**
-   * A change of the owner clears the setuid and setgid bits, which programs such as ssh-keysign
-   * need.
+   * A change of the owner clears the setuid and setgid bits and the capabilities, which programs
+   * such as ssh-keysign and SSSD's helpers need. Each of those gets them back at once.
    */
   private void moveFiles(int from, int to) throws IOException {
-    String special = find(from, "-type", "f", "-perm", "/6000", "-printf", "%m %p\\0");
-    String unused = find(from, "-execdir", table.fileTool, "-h", String.valueOf(to), "{}", "+");
-    for (String file : special.split("\0", -1)) {
-      String[] modeAndPath = file.split(" ", 2);
-      if (modeAndPath.length == 2) {
-        node.chmod(modeAndPath[1], Integer.parseInt(modeAndPath[0], 8));
+    List<String> listing =
+        new ArrayList<>(List.of("-type", "f", "-perm", "/6111", "-printf", "\\0%m\\0%p\\0"));
+    if (node.stat("/usr/sbin/getcap") != null || node.stat("/sbin/getcap") != null) {
+      listing.addAll(List.of("-exec", "getcap", "{}", ";"));
+    }
+    String[] fields = find(from, listing.toArray(String[]::new)).split("\0", -1);
+    for (int i = 1; i + 2 < fields.length; i += 3) {
+      int mode = Integer.parseInt(fields[i], 8);
+      String path = fields[i + 1];
+      // getcap prints nothing, or the path and a text that setcap takes.
+      String capabilities =
+          fields[i + 2].startsWith(path) ? fields[i + 2].substring(path.length()).strip() : "";
+      if ((mode & 06000) != 0 || !capabilities.isEmpty()) {
+        NodeView.PathStatus file = Objects.requireNonNull(node.stat(path), path);
+        node.chown(
+            path, table == Table.USER ? to : file.uid(), table == Table.GROUP ? to : file.gid());
+        node.chmod(path, mode);
+      }
+      if (!capabilities.isEmpty()) {
+        CheckedCommand.run(node, List.of("setcap", capabilities, path));
       }
     }
+    String unused = find(from, "-execdir", table.fileTool, "-h", String.valueOf(to), "{}", "+");
   }
 
   private String find(int id, String... action) throws IOException {
