@@ -15,7 +15,8 @@ final class LineWrap {
    * unit, and not within a command, because half of it could be copied and run.
    */
   private static final Pattern BREAK =
-      Pattern.compile("(?<! --?[A-Za-z-]{1,30}|\\bgroundwork) (?!·|-|(?:ms|s|min|MB|[KMGT]iB)\\b)");
+      Pattern.compile(
+          "(?<! --?[A-Za-z-]{1,30}|\\bgroundwork) (?!·|-|[^\"]*\" as root|(?:ms|s|min|MB|[KMGT]iB)\\b)");
 
   private static final Pattern MARGIN = Pattern.compile("^ +(?:\\| )?");
 

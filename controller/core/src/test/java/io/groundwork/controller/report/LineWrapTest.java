@@ -24,4 +24,11 @@ class LineWrapTest {
         .hasSize(2)
         .allMatch(line -> line.startsWith("  | ") && line.length() <= 40);
   }
+
+  @Test
+  void aCommandForAHostStaysOnOneLine() {
+    String command = "systemctl unmask rpcbind.service rpcbind.socket";
+    assertThat(LineWrap.wrap(AdviceStep.HostTask.RUN_AS_ROOT.on("node1", command).text(), 20))
+        .contains(command);
+  }
 }
