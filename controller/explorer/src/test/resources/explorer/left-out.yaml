@@ -8,6 +8,8 @@ settings:
     [groups, variables, secrets]
   Containers share the kernel, the clock and the disks of this machine:
     [baseline.sysctl, baseline.transparent_hugepage, baseline.selinux, baseline.time, baseline.time_servers, baseline.disks.*]
+  No service of the cluster uses this name:
+    [baseline.canonical_name]
   The hosts have no package repository and no firewalld:
     [baseline.repositories.*, baseline.firewall, baseline.clients]
   The archives are local files with their digests beside them:

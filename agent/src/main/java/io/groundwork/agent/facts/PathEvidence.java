@@ -106,6 +106,11 @@ final class PathEvidence {
       facts.put(requestedPath, MacAddress.answer(requestedPath));
       return;
     }
+    if (requestedPath.startsWith(OwnNames.FROM_FILES)) {
+      String hostname = new ProcFiles(root).text("/proc/sys/kernel/hostname");
+      facts.put(OwnNames.FROM_FILES, OwnNames.answer(requestedPath, hostname, view, commands));
+      return;
+    }
     if (requestedPath.equals(Facts.SERVICE_LOCALES)) {
       facts.put(requestedPath, ServiceLocales.of(new ProcFiles(root), commands));
       return;

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +33,45 @@ public record HostsFile(Map<String, List<String>> entries) implements Resource {
   /** Returns the addresses that the block in a text of /etc/hosts has, by name. */
   public static Map<String, String> written(String text) {
     Map<String, String> addresses = new HashMap<>();
-    text.lines()
-        .map(String::strip)
-        .dropWhile(line -> !line.equals(HostsText.BEGIN))
-        .skip(1)
-        .takeWhile(line -> !line.equals(HostsText.END))
+    block(text)
         .map(line -> List.of(line.split("\\s+", -1)))
         .forEach(
             words -> words.stream().skip(1).forEach(name -> addresses.put(name, words.get(0))));
     return addresses;
+  }
+
+  /** Returns the lines of the block in a text of /etc/hosts. */
+  public static Stream<String> block(String text) {
+    return text.lines()
+        .map(String::strip)
+        .dropWhile(line -> !line.equals(HostsText.BEGIN))
+        .skip(1)
+        .takeWhile(line -> !line.equals(HostsText.END));
+  }
+
+  /** Returns the node's text of /etc/hosts as it would be after a reset. */
+  public static String original(NodeView node, String text) throws IOException {
+    return former(text, SavedState.read(node, RECORD));
+  }
+
+  /** Checks for a name of the loopback address, such as EL's default hostname. */
+  public static boolean isLocalhost(String name) {
+    return name.equals("localhost") || name.startsWith("localhost.");
+  }
+
+  /**
+   * Releases up to 1.3.0 took localhost.localdomain from the loopback lines. They get it back when
+   * it leaves the block.
+   */
+  private String wanted(NodeView node, String text) throws IOException {
+    String wanted = HostsText.render(text, entries);
+    return !wanted.equals(text) && hasLocalhost(text) && !hasLocalhost(wanted)
+        ? HostsText.render(original(node, text), entries)
+        : wanted;
+  }
+
+  private static boolean hasLocalhost(String text) {
+    return written(text).keySet().stream().anyMatch(HostsFile::isLocalhost);
   }
 
   @Override
@@ -65,7 +96,7 @@ public record HostsFile(Map<String, List<String>> entries) implements Resource {
     if (entries.isEmpty()) {
       return back(node, seen, before);
     }
-    String wanted = HostsText.render(seen == null ? HostsText.NONE : before, entries);
+    String wanted = wanted(node, seen == null ? HostsText.NONE : before);
     return new Drift.Collector().compare("content", before, wanted).drift();
   }
 
@@ -106,7 +137,7 @@ public record HostsFile(Map<String, List<String>> entries) implements Resource {
     }
     String before = seen == null ? HostsText.NONE : text(node);
     note(node, seen == null, before);
-    write(node, seen, HostsText.render(before, entries));
+    write(node, seen, wanted(node, before));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.groundwork.controller.preflight;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.Lookup;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.IpAddresses;
@@ -46,9 +47,12 @@ final class NameChecks {
     }
   }
 
-  /** Services listen on a host's address and advertise it. A DNS name needs no other name. */
+  /**
+   * Services listen on a host's address and advertise it. A DNS name needs no other name, and
+   * localhost stays on loopback.
+   */
   private static boolean isUnusedLoopback(Host host, Lookup own) {
-    return !IpAddresses.isLiteral(host.address())
+    return (!IpAddresses.isLiteral(host.address()) || HostsFile.isLocalhost(own.name()))
         && !host.address().equalsIgnoreCase(own.name())
         && own.millis() <= SLOW_MILLIS
         && own.addresses().stream().anyMatch(NameChecks::isLoopback);

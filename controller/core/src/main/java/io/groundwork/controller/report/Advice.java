@@ -26,6 +26,8 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     DATA_COPIED("If you have copied the data there, "),
     DATA_LOST("If the data is lost, "),
     LOSS_ACCEPTED("To accept the loss, "),
+    FORMER_NAME_WANTED("To give the machine its own name back, "),
+    PRESENT_NAME_WANTED("To leave it so, "),
     MISTAKE("If that was a mistake, ");
 
     private final String clause;

@@ -43,7 +43,11 @@ public record BaselineSettings(
     @Setting(doc = "Additional package repositories.", value = "[]")
         List<RepositorySetting> repositories,
     @Setting(doc = "Proxy for archives with download: hosts, as http://[USER:PASSWORD@]HOST:PORT.")
-        @Nullable String proxy) {
+        @Nullable String proxy,
+    @Setting(
+            doc =
+                "First name of the host's own line in /etc/hosts, which hostname -f prints. Default: unchanged.")
+        @Nullable String canonicalName) {
 
   /** How to handle the firewall. */
   public enum Firewall {

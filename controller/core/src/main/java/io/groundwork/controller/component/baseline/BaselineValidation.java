@@ -1,6 +1,8 @@
 package io.groundwork.controller.component.baseline;
 
 import io.groundwork.agent.download.HttpProxy;
+import io.groundwork.agent.resource.HostsFile;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
 import io.groundwork.controller.component.packages.RepositorySetting;
 import io.groundwork.controller.component.packages.RepositoryValidation;
@@ -95,7 +97,34 @@ final class BaselineValidation {
     settings.check(h -> limits(Baseline.settings(h).limits()), "limits");
     settings.check(h -> disks(Baseline.settings(h).disks()), "disks");
     settings.check(h -> proxy(Baseline.settings(h).proxy()), "proxy");
+    settings.check(h -> canonicalName(inventory, h), "canonical_name");
     repositories(inventory, problems);
+  }
+
+  private static @Nullable Violation canonicalName(Inventory inventory, Host host) {
+    String name = Baseline.settings(host).canonicalName();
+    if (name == null || HostsFile.isLocalhost(name)) {
+      return null;
+    }
+    if (!SERVER.matcher(name).matches() || name.contains(":") || IpAddresses.isLiteral(name)) {
+      return new Violation(
+          "'" + name + "' is not a host name", "expected, for example, kafka1.example.com");
+    }
+    if (!IpAddresses.isLiteral(host.address())) {
+      return new Violation("canonical_name needs an IP address as the host's address", "remove it");
+    }
+    boolean isTaken =
+        inventory.with(Baseline.NAME).stream()
+            .filter(other -> !other.name().equals(host.name()))
+            .anyMatch(
+                other ->
+                    Stream.of(
+                            other.name(), other.address(), Baseline.settings(other).canonicalName())
+                        .anyMatch(name::equalsIgnoreCase));
+    return isTaken
+        ? new Violation(
+            name + " is also the name of another host", "set each host's own name in its block")
+        : null;
   }
 
   private static @Nullable Violation proxy(@Nullable String url) {

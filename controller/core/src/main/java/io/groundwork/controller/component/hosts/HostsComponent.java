@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.facts.OwnNames;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
@@ -11,6 +12,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
@@ -59,6 +61,11 @@ public final class HostsComponent implements Component, RebootHooks {
     HostRequirements requirements =
         new HostRequirements()
             .evidence(lines)
+            .evidence(
+                List.of(
+                    IpAddresses.isLiteral(host.address())
+                        ? OwnNames.RESOLVED
+                        : OwnNames.FROM_FILES))
             .evidence(RemovedRoles.evidence(inventory))
             .evidence(List.of(Needrestart.DIRECTORY));
     return IpAddresses.isLiteral(host.address()) ? requirements.fixes(FIXED_CHECKS) : requirements;
@@ -77,6 +84,15 @@ public final class HostsComponent implements Component, RebootHooks {
     HostIdentityCheck.check(planContext, findings);
     DiskSpaceCheck.check(planContext, findings);
     RemovedRoles.check(planContext, findings);
+    planContext
+        .hostsWith(NAME)
+        .forEach(host -> new CanonicalName(planContext, host).check(findings));
+  }
+
+  @Override
+  public void preflightSources(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
+    new CanonicalName(planContext, host).checkWithDns(nodeQueries, findings);
   }
 
   @Override
@@ -129,11 +145,10 @@ public final class HostsComponent implements Component, RebootHooks {
           .ifPresent(at -> names.computeIfAbsent(at, a -> new ArrayList<>()).add(host.name()));
     }
     List<String> own = address.apply(self).map(names::get).orElse(null);
-    String hostname = planContext.facts(self).hostname();
-    if (own != null
-        && isAlias(hostname)
-        && !planContext.inventory().hosts().containsKey(hostname)) {
-      own.add(hostname);
+    if (own != null) {
+      List<String> line = new CanonicalName(planContext, self).line();
+      own.removeAll(line);
+      own.addAll(0, line);
     }
     if (own != null && corrected.isPresent() && !own.contains(self.address())) {
       own.add(0, self.address());
@@ -156,10 +171,6 @@ public final class HostsComponent implements Component, RebootHooks {
                 facts == null
                     || facts.addresses().stream()
                         .anyMatch(own -> IpAddresses.isSameAddress(own, at)));
-  }
-
-  private static boolean isAlias(String hostname) {
-    return !hostname.isEmpty() && !hostname.equals("localhost");
   }
 
   /** Empty, because names and addresses come from the inventory's hosts. */
