@@ -89,13 +89,13 @@ public record PackageSupply(
     Facts facts = planContext.facts(host);
     String system = facts.os().get("ID") + " " + facts.os().get("VERSION_ID");
     if (system.equals("centos 7") && facts.arch().equals("x86_64")) {
-      return vault("7.9.2009/{part}/x86_64", "7", "os", "updates", "extras");
+      return vault("7.9.2009/{part}/x86_64", "CentOS-7", "os", "updates", "extras");
     }
     if (system.equals("centos 8")) {
       boolean isStream = facts.os().getOrDefault("PRETTY_NAME", "").contains("Stream");
       return vault(
           (isStream ? "8-stream" : "8.5.2111") + "/{part}/" + facts.arch() + "/os",
-          "Official",
+          "centosofficial",
           "BaseOS",
           "AppStream");
     }
@@ -107,7 +107,7 @@ public record PackageSupply(
         + Stream.of(parts)
             .map(
                 part ->
-                    "{name: vault-%s, url: 'https://vault.centos.org/%s', key: 'https://www.centos.org/keys/RPM-GPG-KEY-CentOS-%s'}"
+                    "{name: vault-%s, url: 'https://vault.centos.org/%s', key: 'file:///etc/pki/rpm-gpg/RPM-GPG-KEY-%s'}"
                         .formatted(part, path.replace("{part}", part), key))
             .toList()
         + ".";

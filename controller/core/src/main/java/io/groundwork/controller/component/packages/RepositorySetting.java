@@ -20,7 +20,9 @@ public record RepositorySetting(
             required = true)
         String name,
     @Setting(doc = "http:, https: or file: URL of the repository.", required = true) String url,
-    @Setting(doc = "Public signing keys, ASCII-armored: a file on your machine, or an https: URL.")
+    @Setting(
+            doc =
+                "Public signing keys, ASCII-armored: a file on your machine, or an https: or file: URL for the host.")
         @Nullable String key,
     @Setting(doc = "For apt: the suites; \"./\" for a flat repository.", value = "[./]")
         List<String> suites,
@@ -36,15 +38,14 @@ public record RepositorySetting(
    */
   public Repository resource(Path inventory) {
     try {
-      String keys = key == null ? "" : isUrl(key) ? key : Files.readString(path(key, inventory));
+      String keys =
+          key == null
+              ? ""
+              : Repository.isKeyUrl(key) ? key : Files.readString(path(key, inventory));
       return new Repository(name, url, keys, suites, components);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read key " + key + " of repository " + name, e);
     }
-  }
-
-  static boolean isUrl(String key) {
-    return key.startsWith("https:") && Repository.isKeyUrl(key);
   }
 
   static Path path(String key, Path inventory) {

@@ -86,7 +86,7 @@ public final class RepositoryValidation {
       checkSuites(one, problems, place);
       if (one.key() == null) {
         checkUnsigned(one, hosts, problems, place);
-      } else if (!RepositorySetting.isUrl(one.key())) {
+      } else if (!Repository.isKeyUrl(one.key())) {
         checkKey(one, one.key(), inventory, problems, place);
       }
     }
