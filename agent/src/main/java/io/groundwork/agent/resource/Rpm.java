@@ -39,20 +39,6 @@ final class Rpm implements PackageTool {
   private static final Duration CHANGE = Duration.ofMinutes(45);
 
   private static final int MOST = 1 << 20;
-  private static final int SHOWN = 2000;
-
-  private static final Pattern UNKNOWN =
-      Pattern.compile(
-          "No match for argument|Unable to find a match|No package .* available"
-              + "|All matches were filtered out");
-
-  private static final Pattern DEAD =
-      Pattern.compile(
-          "Failed to download metadata|Errors during downloading|Cannot (download|retrieve|find)"
-              + "|Could not (retrieve mirrorlist|get metalink)|[Cc]url(#| error)|\\[Errno "
-              + "|Status code: |Ignoring repositories|[Ff]ailure: ");
-  private static final Pattern FAILURE =
-      Pattern.compile(DEAD.pattern() + "|GPG|Public key|NOKEY|Expired on");
 
   /** Matches a missing signature, as opposed to a signature by another key. */
   private static final Pattern UNSIGNED =
@@ -73,7 +59,7 @@ final class Rpm implements PackageTool {
     List<String> install = arguments(node, "install", packages);
     List<String> names = packages.stream().map(Wanted::name).toList();
     CommandResult commandResult = runTransaction(node, install, names, record);
-    if (isUnknown(commandResult)) {
+    if (RpmOutput.isUnknown(commandResult)) {
       check(run(node, REFRESH, List.of("clean", "expire-cache")), tool + " clean expire-cache");
       commandResult = runTransaction(node, install, names, record);
     }
@@ -81,12 +67,12 @@ final class Rpm implements PackageTool {
       commandResult = runTransaction(node, install, names, record);
     }
     String words = Wanted.describe(packages);
-    if (isUnknown(commandResult)) {
+    if (RpmOutput.isUnknown(commandResult)) {
       throw new IOException(
           "the repositories of this node do not have all of these packages: "
               + words
               + ": "
-              + brief(commandResult.output()));
+              + RpmOutput.brief(commandResult.output()));
     }
     check(commandResult, tool + " install " + words);
     downgrade(node, packages, commandResult.output(), record);
@@ -137,11 +123,13 @@ final class Rpm implements PackageTool {
       throws IOException {
     String fetched = run(commands, REFRESH, List.of("makecache")).output();
     String failures =
-        DEAD.matcher(fetched).find() ? "; these repositories failed: " + brief(fetched) : "";
+        RpmOutput.hasFailedRepository(fetched)
+            ? "; these repositories failed: " + RpmOutput.brief(fetched)
+            : "";
     List<String> argv = arguments(node, "install", packages);
     argv.add(0, "--assumeno");
     CommandResult result = run(commands, REFRESH, argv);
-    if (isUnknown(result)) {
+    if (RpmOutput.isUnknown(result)) {
       List<Wanted> unknown = RpmOutput.unknown(result.output(), packages);
       List<String> list =
           new ArrayList<>(List.of("--disableexcludes=all", "--showduplicates", "list"));
@@ -155,7 +143,9 @@ final class Rpm implements PackageTool {
           Map.of(),
           List.of(),
           !failures.isEmpty(),
-          obstacle + RpmOutput.problem(result.output()).orElse(brief(result.output())) + failures);
+          obstacle
+              + RpmOutput.problem(result.output()).orElse(RpmOutput.brief(result.output()))
+              + failures);
     }
     return PackageOffer.of(RpmOutput.plannedVersions(result.output()));
   }
@@ -215,11 +205,6 @@ final class Rpm implements PackageTool {
     check(node.run(CHANGE, argv), tool + " remove " + String.join(" ", names));
   }
 
-  /** Searches the output, since yum exits with 0 if it knows at least one of the packages. */
-  private static boolean isUnknown(CommandResult commandResult) {
-    return UNKNOWN.matcher(commandResult.output()).find();
-  }
-
   private CommandResult run(CommandRunner node, Duration limit, List<String> arguments)
       throws IOException {
     List<String> argv =
@@ -239,23 +224,8 @@ final class Rpm implements PackageTool {
 
   private static void check(CommandResult commandResult, String what) throws IOException {
     if (!commandResult.ok()) {
-      throw new IOException(what + " failed: " + brief(commandResult.output()));
+      throw new IOException(what + " failed: " + RpmOutput.brief(commandResult.output()));
     }
-  }
-
-  /**
-   * Returns the errors in the output: lines about repositories and URLs, otherwise the end of the
-   * output.
-   */
-  private static String brief(String text) {
-    Set<String> lines = new LinkedHashSet<>();
-    for (String line : text.split("\n", -1)) {
-      if (UNKNOWN.matcher(line).find() || FAILURE.matcher(line).find()) {
-        lines.add(line.strip());
-      }
-    }
-    String brief = lines.isEmpty() ? text.strip() : String.join("; ", lines);
-    return brief.substring(Math.max(0, brief.length() - SHOWN));
   }
 
   @Override
@@ -299,7 +269,7 @@ final class Rpm implements PackageTool {
       commandResult = makeCache(node, repository, false);
     }
     if (!commandResult.ok()) {
-      throw new IOException(repository.troubled("; " + brief(commandResult.output())));
+      throw new IOException(repository.troubled("; " + RpmOutput.brief(commandResult.output())));
     }
   }
 

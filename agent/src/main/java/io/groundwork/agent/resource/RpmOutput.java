@@ -1,15 +1,20 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.resource.Packages.Wanted;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Reads from the output of dnf and yum which packages the repositories have. */
+/**
+ * Reads from the output of dnf and yum which packages the repositories have, and what has failed.
+ */
 final class RpmOutput {
   /** A long name is followed by a line break. */
   private static final Pattern LISTED =
@@ -25,7 +30,46 @@ final class RpmOutput {
   private static final Pattern EXPIRED =
       Pattern.compile("using certificate \\p{XDigit}{32}(\\p{XDigit}{8}).*\\R.* is not alive");
 
+  private static final int SHOWN = 2000;
+
+  private static final Pattern UNKNOWN =
+      Pattern.compile(
+          "No match for argument|Unable to find a match|No package .* available"
+              + "|All matches were filtered out");
+
+  private static final Pattern DEAD =
+      Pattern.compile(
+          "Failed to download metadata|Errors during downloading|Cannot (download|retrieve|find)"
+              + "|Could not (retrieve mirrorlist|get metalink)|[Cc]url(#| error)|\\[Errno "
+              + "|Status code: |Ignoring repositories|[Ff]ailure: ");
+  private static final Pattern FAILURE =
+      Pattern.compile(DEAD.pattern() + "|GPG|Public key|NOKEY|Expired on");
+
   private RpmOutput() {}
+
+  /** Searches the output, since yum exits with 0 if it knows at least one of the packages. */
+  static boolean isUnknown(CommandResult commandResult) {
+    return UNKNOWN.matcher(commandResult.output()).find();
+  }
+
+  /**
+   * Returns the errors in the output: lines about repositories and URLs, otherwise the end of the
+   * output.
+   */
+  static String brief(String text) {
+    Set<String> lines = new LinkedHashSet<>();
+    for (String line : text.split("\n", -1)) {
+      if (UNKNOWN.matcher(line).find() || FAILURE.matcher(line).find()) {
+        lines.add(line.strip());
+      }
+    }
+    String brief = lines.isEmpty() ? text.strip() : String.join("; ", lines);
+    return brief.substring(Math.max(0, brief.length() - SHOWN));
+  }
+
+  static boolean hasFailedRepository(String output) {
+    return DEAD.matcher(output).find();
+  }
 
   /** Returns the versions that a transaction would install, by the name of the package. */
   static Map<String, String> plannedVersions(String output) {
