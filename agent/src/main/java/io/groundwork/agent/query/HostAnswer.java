@@ -138,4 +138,9 @@ public sealed interface HostAnswer extends Answer {
 
   /** Where the system and the data lie. */
   record Surveyed(MachineLayout layout) implements HostAnswer {}
+
+  /** The addresses, networks and IP sets that a firewall admits. */
+  record AdmittedSources(Map<Integer, List<String>> byPort) implements HostAnswer {
+    public static final String EVERYBODY = "*";
+  }
 }

@@ -240,6 +240,10 @@ public sealed interface NodeQuery<A extends Answer>
   /** Returns what a program prints that changes nothing. Fails unless its exit code is 0. */
   record Output(List<String> command, int timeoutMillis) implements OfHost<Answer.Text> {}
 
+  /** Reads whom firewalld admits to TCP ports at one of this node's addresses. */
+  record AdmittedSources(String address, List<Integer> ports, int timeoutMillis)
+      implements OfHost<HostAnswer.AdmittedSources> {}
+
   /** Returns the activity of the main process of a unit. */
   record UnitWork(String unit, int timeoutMillis) implements OfHost<HostAnswer.UnitActivity> {}
 

@@ -66,6 +66,9 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));
     on(NodeQuery.NfsRoundTrip.class, q -> mounts.answer(q));
     on(NfsMountStates.Query.class, q -> new NfsMountProbe(new SystemCommands()).answer(q));
+    on(
+        NodeQuery.AdmittedSources.class,
+        q -> new FirewalldSources(Path.of("/"), new SystemCommands()).answer(q));
     on(NodeQuery.Guarded.class, q -> confirmation().state(q.guard()));
     on(NodeQuery.Confirm.class, q -> confirmation().confirm(q.guard()));
     on(NodeQuery.Clock.class, q -> new Answer.Numeric(System.currentTimeMillis()));

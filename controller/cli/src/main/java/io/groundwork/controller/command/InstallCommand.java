@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun;
+import io.groundwork.controller.command.status.ClientAccess;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage.Timing;
@@ -214,5 +215,8 @@ public final class InstallCommand extends HostCommand {
         }
       }
     }
+    // Scripts read the endpoints of a product as its addresses, so these have another component.
+    ClientAccess.lines(context, planContext)
+        .forEach(line -> context.report(new Event.Endpoint("baseline", line.text(), line.level())));
   }
 }

@@ -71,7 +71,7 @@ final class ConnectionChecks {
                 + " from "
                 + peers
                 + firewalls(conditions.byHost().get(failure.to()))
-                + ", or set baseline.firewall: open if firewalld runs there.");
+                + ", or set baseline.firewall: open if firewalld runs there, with your clients' networks in baseline.clients.");
   }
 
   private static String joined(Collection<Integer> ports) {

@@ -250,7 +250,12 @@ public sealed interface Event {
 
   /** An address at which the finished cluster can be reached. */
   @Json("endpoint")
-  record Endpoint(@Unmasked String component, String text) implements Event {}
+  record Endpoint(@Unmasked String component, String text, @Nullable Level level) implements Event {
+    /** Creates an address. Only the lines that say who can connect have a level. */
+    public Endpoint(String component, String text) {
+      this(component, text, null);
+    }
+  }
 
   /** Additional information, such as the order of restarts, or what a plan cannot know yet. */
   @Json("note")

@@ -40,7 +40,11 @@ final class RunSummary implements Summary {
                       .append('\n'));
     }
     for (Event.Endpoint endpoint : runState.endpoints) {
-      out.append(Format.joined(endpoint.component(), endpoint.text())).append('\n');
+      String text =
+          endpoint.level() == Event.Level.WARNING
+              ? style.changed("warning: ") + endpoint.text()
+              : endpoint.text();
+      out.append(Format.joined(endpoint.component(), text)).append('\n');
     }
     FailureReasons.of(runState).forEach(why -> out.append(style.bad(why)).append('\n'));
     for (Event.SupportBundleWritten archive : runState.archives) {

@@ -21,6 +21,7 @@ import picocli.CommandLine.ScopeType;
       "",
       "First steps:",
       "  groundwork init root@10.0.0.11-13    create hosts.yaml for these machines",
+      "  groundwork init --inspect HOST...    or read them first, and make it fit",
       "  groundwork adopt root@10.0.0.11-13   or describe the cluster that they run",
       "  groundwork validate                  check the file",
       "  groundwork check                     check the machines",

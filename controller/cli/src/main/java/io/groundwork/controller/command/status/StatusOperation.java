@@ -45,8 +45,10 @@ public final class StatusOperation implements Operation {
         plans ? reached : StatusReader.withoutArchives(context.runInputs(), reached);
     StatusReader reader = new StatusReader(context, planContext);
     CompletableFuture<StatusReader.ClusterAnswers> answers = context.executor().start(reader::ask);
+    var clients = context.executor().start(() -> ClientAccess.lines(context, planContext));
     List<StatusLine> lines = new ArrayList<>(reader.memberLines(runLogs));
     lines.addAll(HostExecutor.join(answers).lines());
+    lines.addAll(HostExecutor.join(clients));
     if (plans) {
       lines.addAll(PlannedDrift.lines(context, planContext));
     }

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.platform.JdkPrograms;
 import io.groundwork.agent.platform.Platform;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.component.Component;
@@ -207,6 +208,24 @@ class InspectedInventoryTest {
     machine("cores 2; default 60G /");
 
     assertThatThrownBy(() -> text(KAFKA)).hasMessageContainingAll("node1", "did not report");
+  }
+
+  @Test
+  void aJdkOfTheFolderIsTakenOnlyWhereItsProgramsRun() throws Exception {
+    Path home = Path.of(System.getProperty("java.home"));
+    String top = home.getFileName().toString();
+    String tarball = folder.resolve("jdk-17.tar.gz").toString();
+    var tar = new ProcessBuilder("tar", "-czf", tarball, top + "/release", top + "/bin/java");
+    assertThat(tar.directory(home.getParent().toFile()).start().waitFor()).isZero();
+    String own = JdkPrograms.requirements(home).orElseThrow().arch();
+    StarterJdks jdks = new StarterJdks(folder);
+
+    assertThat(jdks.fitting(new Platform(own, "glibc 2.99", Set.of(), Set.of())).get(0))
+        .contains(tarball);
+    assertThat(jdks.fitting(new Platform(own, "glibc 2.1", Set.of(), Set.of())).get(0))
+        .contains("temurin17");
+    assertThat(jdks.fitting(new Platform("s390x", "glibc 2.99", Set.of(), Set.of())).get(0))
+        .contains("<path or URL of a JDK 17 for s390x>");
   }
 
   @Test

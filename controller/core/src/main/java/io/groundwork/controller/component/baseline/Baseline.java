@@ -5,8 +5,8 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.inventory.Host;
 
 /** Names and helpers that the parts of the baseline component share. */
-final class Baseline {
-  static final String NAME = "baseline";
+public final class Baseline {
+  public static final String NAME = "baseline";
   static final String HUGE_PAGES = "/sys/kernel/mm/transparent_hugepage/enabled";
 
   /** Names under which a host can accept a missing capability. */
@@ -18,7 +18,7 @@ final class Baseline {
 
   private Baseline() {}
 
-  static BaselineSettings settings(Host host) {
+  public static BaselineSettings settings(Host host) {
     return host.settings(NAME, BaselineSettings.class);
   }
 
@@ -41,5 +41,18 @@ final class Baseline {
   static boolean canSet(Facts facts, String path, java.util.function.Predicate<String> is) {
     FileFact fact = facts.files().get(path);
     return fact != null && (fact.writable() || is.test(fact.content().strip()));
+  }
+
+  /**
+   * Returns the advice for a host whose firewalld admits no client. It ends with the line to add.
+   */
+  public static String howToAdmitClients(Host host) {
+    if (!settings(host).clients().isEmpty()) {
+      return "Run install, which opens the ports for baseline.clients.";
+    }
+    return "Name your clients' addresses or networks, and run install. Add under "
+        + (settings(host).firewall() == BaselineSettings.Firewall.OPEN
+            ? "components.baseline: clients: [NETWORK]"
+            : "components: baseline: {firewall: open, clients: [NETWORK]}");
   }
 }

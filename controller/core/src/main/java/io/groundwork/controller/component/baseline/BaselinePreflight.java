@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.inventory.Host;
@@ -31,6 +32,7 @@ final class BaselinePreflight {
       seLinux(findings, host, facts, settings.selinux());
       clock(findings, host, facts, settings.time());
       firewall(planContext, findings, host, facts);
+      clients(planContext, findings, host, facts);
       for (Disk disk : settings.disks()) {
         DataDisks.check(new HostCheck(findings, host.name(), "data-disk"), planContext, host, disk);
       }
@@ -124,7 +126,32 @@ final class BaselinePreflight {
           .warning(
               "firewalld is running, and install does not change it",
               "other hosts cannot connect unless it allows: " + String.join(", ", openings),
-              "Set baseline.firewall: open.");
+              "Set baseline.firewall: open, and list your clients' networks in baseline.clients.");
+    }
+  }
+
+  /**
+   * Warns before a service's first start. Afterwards, install and status read the rules in force.
+   */
+  private static void clients(PlanContext planContext, Findings findings, Host host, Facts facts) {
+    BaselineSettings settings = Baseline.settings(host);
+    if (!facts.traits().isFirewalldRunning()
+        || settings.firewall() != BaselineSettings.Firewall.OPEN
+        || !settings.clients().isEmpty()) {
+      return;
+    }
+    List<Integer> ports =
+        FirewallRules.ports(planContext, host)
+            .filter(port -> port.clients() && port.first() == port.last())
+            .map(RequiredPort::first)
+            .toList();
+    if (!ports.isEmpty()
+        && facts.listeners().stream().noneMatch(each -> ports.contains(each.port()))) {
+      new HostCheck(findings, host.name(), "firewall")
+          .warning(
+              "firewalld is running, and baseline.clients is empty",
+              "install opens the ports only for the cluster's own hosts",
+              Baseline.howToAdmitClients(host));
     }
   }
 }

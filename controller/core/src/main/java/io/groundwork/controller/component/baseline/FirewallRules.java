@@ -8,6 +8,7 @@ import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Collects the firewall rules that a host's components need, one for each client address. */
 final class FirewallRules {
@@ -17,11 +18,15 @@ final class FirewallRules {
   /** Returns the rules in the format of the firewall resource: {@code 9092/tcp 10.77.0.11}. */
   static List<String> of(PlanContext planContext, Host host) {
     TreeSet<String> all = new TreeSet<>();
-    Components.of(planContext.inventory()).stream()
-        .filter(c -> host.has(c.schema().name()))
-        .flatMap(c -> c.requirements(planContext.inventory(), host).ports().stream())
+    ports(planContext, host)
         .forEach(o -> from(planContext, host, o).forEach(who -> all.add(o.ports() + " " + who)));
     return List.copyOf(all);
+  }
+
+  static Stream<RequiredPort> ports(PlanContext planContext, Host host) {
+    return Components.of(planContext.inventory()).stream()
+        .filter(c -> host.has(c.schema().name()))
+        .flatMap(c -> c.requirements(planContext.inventory(), host).ports().stream());
   }
 
   private static Set<String> from(PlanContext planContext, Host host, RequiredPort requiredPort) {

@@ -1,5 +1,9 @@
 package io.groundwork.controller.component.shared.check;
 
+import io.groundwork.agent.facts.Facts;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Knows which mounted file systems can take the data of a service. */
@@ -13,6 +17,10 @@ public final class DataVolumes {
           "/(boot|dev|efi|etc|media|proc|root|run|snap|sys|sysroot|tmp|usr)(/.*)?|/home/.+|.*/\\..*"
               + "|/var/(cache|crash|log|snap|spool|tmp)(/.*)?|/var/lib/(?!kafka|zookeeper).+");
 
+  private static final Set<String> SYSTEM = Set.of("/", "/var", "/var/lib");
+  private static final Set<String> LOCAL = Set.of("xfs", "ext3", "ext4", "btrfs", "zfs");
+  private static final int MUCH_LARGER = 3;
+
   private DataVolumes() {}
 
   /** Checks whether a mount point is meant for no other purpose, and has a plain name. */
@@ -23,5 +31,18 @@ public final class DataVolumes {
   /** Returns a component's directory on a mount. The suffix keeps it apart from a user's home. */
   public static String directory(String mountPoint, String component) {
     return (mountPoint.equals("/") ? "/srv" : mountPoint) + "/" + component + "-data";
+  }
+
+  /** Returns a file system with much more room, if a path lies on a system volume. */
+  public static Optional<Facts.Mount> muchLarger(Facts facts, String path) {
+    return PathFileSystem.findMount(facts, path)
+        .filter(own -> SYSTEM.contains(own.path()) && own.size() > 0)
+        .flatMap(
+            own ->
+                facts.mounts().stream()
+                    .filter(each -> LOCAL.contains(each.type()) && !each.options().contains("ro"))
+                    .filter(
+                        each -> isForData(each.path()) && each.free() > MUCH_LARGER * own.size())
+                    .max(Comparator.comparingLong(Facts.Mount::free)));
   }
 }

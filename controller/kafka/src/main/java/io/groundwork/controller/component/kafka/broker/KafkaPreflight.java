@@ -17,12 +17,15 @@ import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
+import io.groundwork.controller.component.shared.check.DataVolumes;
 import io.groundwork.controller.component.shared.check.HeapCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
+import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +96,7 @@ public final class KafkaPreflight {
           new HostCheck(findings, host.name(), "data-owner"), facts, path, Broker.NAME, awaitsDisk);
       if (!awaitsDisk) {
         PathFileSystem.checkDataDirectory(findings, host, facts, path, SPACE);
+        examineVolume(findings, host, facts, path);
         LogDirectoryCheck.check(new HostCheck(findings, host.name(), "log-dirs"), facts, path);
       }
     }
@@ -107,6 +111,20 @@ public final class KafkaPreflight {
         host,
         settings.version());
     HeapCheck.check(new HostCheck(findings, host.name(), "heap"), facts, "Kafka", settings.heap());
+  }
+
+  private static void examineVolume(Findings findings, Host host, Facts facts, String path) {
+    DataVolumes.muchLarger(facts, path)
+        .filter(larger -> Broker.settings(host).logDirs().equals(List.of("/var/lib/kafka")))
+        .ifPresent(
+            larger ->
+                new HostCheck(findings, host.name(), PathFileSystem.DATA_PLACE)
+                    .warning(
+                        "%s is on a small system volume, while %s has %s free"
+                            .formatted(path, larger.path(), Format.size(larger.free())),
+                        "messages can fill that volume, which stops the broker and harms the system",
+                        "Set kafka.log_dirs: [%s]. install moves existing replicas there."
+                            .formatted(DataVolumes.directory(larger.path(), Broker.NAME))));
   }
 
   private static void examineId(HostCheck check, Host host, Facts facts, Map<Integer, String> ids) {
