@@ -7,14 +7,21 @@ import java.util.List;
 /**
  * The answer to a request for facts about data directories.
  *
- * @param content the text of the record, or of a directory's state
- * @param outdated with the record: the files of its {@link DataGuard} that must be written again
+ * @param content the text of the record, or of a directory's state, or the incomplete replicas
+ * @param entries with the record: the files of its {@link DataGuard} that must be written again;
+ *     with replicas: the unlisted ones
  */
-public record DataEvidence(String content, List<String> outdated) {
+public record DataEvidence(String content, List<String> entries) {
   /** Requests the record. */
   public static final String RECORD = "data record";
 
   private static final String DIRECTORY = "data directory ";
+  private static final String REPLICAS = "stored replicas ";
+
+  /** Returns the request for the {@link StoredReplicas} of a log directory. */
+  public static String replicas(String path) {
+    return REPLICAS + path;
+  }
 
   /** Returns the request for the state of a directory. */
   public static String directory(String path) {
@@ -22,11 +29,17 @@ public record DataEvidence(String content, List<String> outdated) {
   }
 
   public static boolean isRequest(String evidence) {
-    return evidence.equals(RECORD) || evidence.startsWith(DIRECTORY);
+    return evidence.equals(RECORD)
+        || evidence.startsWith(DIRECTORY)
+        || evidence.startsWith(REPLICAS);
   }
 
   /** Answers a request on the node. */
   public static DataEvidence answer(String request, NodeView node) throws IOException {
+    if (request.startsWith(REPLICAS)) {
+      StoredReplicas stored = StoredReplicas.read(request.substring(REPLICAS.length()), node);
+      return new DataEvidence(String.join("\n", stored.incomplete()), stored.unlisted());
+    }
     if (!request.equals(RECORD)) {
       String path = request.substring(DIRECTORY.length());
       return new DataEvidence(node.directoryState(path).text(), List.of());

@@ -28,6 +28,8 @@ public record DataGuard(DataRecord record) {
       record=${2:-/var/lib/groundwork/data}
       exports=${3:-/etc/exports.d/groundwork.exports}
       tab=$(printf '\\t')
+      held=$record-held.$1
+      held_in_memory=/run/groundwork-data-held.$1
       [ -f "$record" ] || exit 0
 
       mounted() { findmnt -n -o "$@" | tail -n 1; }
@@ -71,11 +73,20 @@ public record DataGuard(DataRecord record) {
       failed=0
       while IFS=$tab read -r _ kind unit use expected inode type uuid mount path; do
         [ "$unit" = "$1" ] && [ "$use" = used ] && [ "$kind" != scratch ] || continue
+        disk=$(mounted TARGET "$mount")
         why=$(difference)
         [ -n "$why" ] || continue
         echo "data-gone: $path $why; its data was on $mount. Mount the disk, or run groundwork plan." >&2
         if [ "$kind" = export ]; then withhold; else failed=1; fi
+        # A disk that is mounted late brings all files at once. A restore does not.
+        if [ "$kind" = member ] && [ "$1" != kubelet.service ] && [ -n "$disk" ]; then
+          touch "$held" || touch "$held_in_memory"
+        fi
       done <"$record"
+      if [ $failed = 0 ] && { [ -e "$held" ] || [ -e "$held_in_memory" ]; }; then
+        echo "data-gone: the data of $1 was missing. When all files are back, run groundwork start." >&2
+        failed=1
+      fi
 
       if [ "$lines" != "$before" ]; then
         printf '%s\\n' "$lines" >"$exports.new" && mv "$exports.new" "$exports" || exit 1

@@ -119,7 +119,7 @@ final class PathEvidence {
       DataEvidence data = DataEvidence.answer(requestedPath, view);
       facts.put(
           requestedPath,
-          new Facts.FileFact("other", 0, 0, "", data.content(), data.outdated(), false));
+          new Facts.FileFact("other", 0, 0, "", data.content(), data.entries(), false));
       return;
     }
     if (requestedPath.equals(Facts.DISK_CONTENTS)) {

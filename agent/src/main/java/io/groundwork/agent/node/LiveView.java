@@ -11,6 +11,7 @@ import io.groundwork.agent.node.NodeView.TreeFile;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -134,6 +135,13 @@ public class LiveView implements NodeView {
   public byte[] read(String path, int limit) throws IOException {
     try (SeekableByteChannel file = open(path)) {
       return FileContents.next(file, limit);
+    }
+  }
+
+  @Override
+  public byte[] readAt(String path, long position, int limit) throws IOException {
+    try (SeekableByteChannel file = open(path)) {
+      return Channels.newInputStream(file.position(position)).readNBytes(limit);
     }
   }
 

@@ -20,6 +20,9 @@ public interface NodeView extends QueryTarget {
   /** Returns the first bytes of a file, up to the limit. */
   byte[] read(String path, int limit) throws IOException;
 
+  /** Returns the bytes of a file from a position on, up to the limit. */
+  byte[] readAt(String path, long position, int limit) throws IOException;
+
   /** Returns the last bytes of a file, up to the limit. */
   byte[] readEnd(String path, int limit) throws IOException;
 

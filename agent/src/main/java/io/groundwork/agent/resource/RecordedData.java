@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataGuard;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.node.DirectoryState;
@@ -102,6 +103,7 @@ public record RecordedData(
     DataRecord present = DataRecord.read(node);
     DataRecord wanted = wanted(node, present);
     DataGuard guard = new DataGuard(wanted);
+    holdMembers(node, present, wanted);
     boolean reloads = false;
     for (String path : new DataGuard(present).files().keySet()) {
       if (!guard.files().containsKey(path) && node.stat(path) != null) {
@@ -120,6 +122,30 @@ public record RecordedData(
     }
     if (reloads) {
       Systemctl.reload(node);
+    }
+  }
+
+  /**
+   * An entry that leaves the record may have kept its unit from starting. Without it, systemd's
+   * next attempt would succeed before the run has compared the data.
+   */
+  private void holdMembers(Node node, DataRecord present, DataRecord wanted) throws IOException {
+    for (RecordedDirectory entry : present.entries()) {
+      String unit = entry.directory().unit();
+      if (!entry.isInUse()
+          || !DataHold.covers(entry.directory())
+          || !(forgotten.contains(entry.path()) || unused.contains(entry.path()))) {
+        continue;
+      }
+      if (node.unit(unit).active().equals("activating")) {
+        Systemctl.stopAlone(node, unit);
+      }
+      if (wanted.entries().stream()
+          .noneMatch(each -> each.isInUse() && each.directory().unit().equals(unit))) {
+        new DataHold(unit).release(node);
+      } else if (node.unit(unit).mainPid() == 0) {
+        new DataHold(unit).set(node);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
@@ -126,6 +127,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
     if (!isEnabled(state)) {
       Systemctl.run(node, "enable", unit);
     }
+    new DataHold(unit).release(node);
     boolean atRest = state.active().equals("inactive") || state.active().equals("failed");
     if (atRest) {
       Systemctl.run(node, "start", unit);
@@ -210,6 +212,7 @@ public record Service(String unit, List<String> inputs, String record, String ma
         // Otherwise systemd may refuse the start, because the start limit was hit.
         Systemctl.run(node, "reset-failed", unit);
       }
+      new DataHold(unit).release(node);
       Systemctl.run(node, drift.needsRestart() ? "restart" : "start", unit);
     }
   }

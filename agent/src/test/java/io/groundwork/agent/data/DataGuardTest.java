@@ -116,6 +116,24 @@ class DataGuardTest {
         .isEqualTo(difference);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "MEMBER, emptied, 1",
+    "MEMBER, moved, 1",
+    "MEMBER, unmounted, 0",
+    "STORE, emptied, 0"
+  })
+  void theFirstFileOfARestoreDoesNotStartAMemberButALateMountDoes(Kind kind, String event, int exit)
+      throws Exception {
+    RecordedDirectory entry = entry(kind, UNIT, fileSystem(event));
+    happen(event);
+    assertThat(guard(entry, UNIT)).isOne();
+
+    Files.createFile(Files.createDirectories(data).resolve("meta.properties"));
+    assertThat(guard(entry(kind, UNIT, fileSystem("nothing")), UNIT)).isEqualTo(exit);
+    assertThat(guard(entry, "other.service")).isZero();
+  }
+
   @Test
   void onlyTheExportThatIsGoneIsWithheldUntilItIsBack() throws Exception {
     String other = data + "2 a(rw)\n";

@@ -61,6 +61,12 @@ public final class FakeNode extends GoldenCaseState implements Node {
   }
 
   @Override
+  public byte[] readAt(String path, long position, int limit) throws IOException {
+    byte[] start = read(path, (int) position + limit);
+    return Arrays.copyOfRange(start, Math.min((int) position, start.length), start.length);
+  }
+
+  @Override
   public byte[] readEnd(String path, int limit) {
     throw new AssertionError("not scripted: end of " + path);
   }

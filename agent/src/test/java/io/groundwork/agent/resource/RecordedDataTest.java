@@ -7,6 +7,7 @@ import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.data.DataGuard;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.RecordedData.Declared;
@@ -75,6 +76,32 @@ class RecordedDataTest {
   }
 
   @Test
+  void aMemberWhoseCopyIsAcceptedWaitsForAStartByGroundwork() throws IOException {
+    String unit = "own.service";
+    machine.put("/etc/systemd/system/" + unit, "[Service]\nExecStart=/bin/true\n");
+    List<Declared> member =
+        List.of(new Declared("own", new DataDirectory(EXPORT, Kind.MEMBER, unit)));
+    Path hold = machine.at(new DataHold(unit).paths().get(0));
+
+    apply(new RecordedData(member, List.of(), List.of()));
+    assertThat(hold).doesNotExist();
+
+    mount("two");
+    apply(new RecordedData(member, List.of(), List.of(EXPORT)));
+    assertThat(hold).exists();
+    apply(new Service.ServiceRestarted(unit, 0));
+    assertThat(hold).doesNotExist();
+  }
+
+  @Test
+  void theGuardOfAnEarlierVersionIsReplacedWithoutARestart() throws IOException {
+    machine.put(DataGuard.PROGRAM, "#!/bin/sh\n");
+    apply(RECORD);
+    assertThat(machine.at(DataGuard.PROGRAM)).content().contains("-held.");
+    assertThat(machine.commands).containsOnly("systemctl daemon-reload");
+  }
+
+  @Test
   void aDirectoryThatIsGoneIsNeitherCreatedNorExportedNorForgotten() throws IOException {
     unmount();
     Exports exports = new Exports(List.of(new Exports.Export(EXPORT, "a", List.of("rw"))), false);
@@ -122,7 +149,7 @@ class RecordedDataTest {
   void theFactsNameADeletedDropIn() throws IOException {
     Files.delete(machine.at(DROP_IN));
 
-    assertThat(DataEvidence.answer(DataEvidence.RECORD, machine.view()).outdated())
+    assertThat(DataEvidence.answer(DataEvidence.RECORD, machine.view()).entries())
         .containsExactly(DROP_IN);
   }
 }

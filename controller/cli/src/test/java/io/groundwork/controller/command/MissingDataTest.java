@@ -13,6 +13,7 @@ import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.RecordedData;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.controller.command.status.StatusOperation;
+import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.engine.Operation;
@@ -189,6 +190,54 @@ class MissingDataTest {
     scenario.withoutData.add(RollingRestartPolicy.missingData("c", "orders is lost", "", ""));
     install("--lose", NAME);
     assertRefused("orders is lost");
+  }
+
+  @Test
+  void loseAcceptsAnIncompleteCopyThatNoOtherMemberCanComplete() {
+    record(Kind.MEMBER);
+    scenario.withoutData.add(
+        Finding.error("c", RollingRestartPolicy.INCOMPLETE_CHECK, "orders-0 is cut short", "", ""));
+    install("--moved", NAME);
+    assertRefused("orders-0 is cut short");
+
+    scenario.run.events.clear();
+    install("--lose", NAME);
+    assertThat(scenario.errors()).isEmpty();
+    assertThat(scenario.questions).singleElement().asString().contains("orders-0", "given up");
+  }
+
+  @Test
+  void aMemberIsNotRebuiltBelowTheMountPointOfItsDisk() {
+    record(Kind.MEMBER);
+    now(SYSTEM, Content.MISSING);
+    scenario.run(ChangingCommand.REBUILD);
+    assertRefused(PATH + " would lie on /, but its data was on /data", "--lose " + PATH);
+
+    scenario.run.events.clear();
+    now(COPY, Content.MISSING);
+    scenario.run(ChangingCommand.REBUILD);
+    assertThat(scenario.errors()).isEmpty();
+  }
+
+  @Test
+  void aReinstalledMemberIsNotRebuiltOnTheSystemDiskIfTheOthersHaveADataDisk() {
+    record(Kind.MEMBER);
+    scenario
+        .node("a")
+        .facts
+        .file(DataEvidence.RECORD, HostData.of(scenario.node("c").facts.build()).record().text());
+    setRecord(DataRecord.NONE.text());
+    now(SYSTEM, Content.MISSING);
+    scenario.run(ChangingCommand.REBUILD);
+    assertRefused("the other hosts have a disk for it");
+  }
+
+  @Test
+  void anotherDiskWithFilesIsNotDeletedInPlaceOfTheRecordedOne() {
+    scenario.deletesData = true;
+    now(COPY, Content.FILLED);
+    scenario.run(ChangingCommand.RESET);
+    assertRefused("may not be this cluster's", "--lose " + NAME);
   }
 
   @Test
@@ -374,7 +423,7 @@ class MissingDataTest {
     now(SYSTEM, Content.MISSING);
     scenario.deletesData = true;
     scenario.run(command);
-    assertRefused("would come back", "Mount the disk", "--lose " + NAME);
+    assertRefused("would come back", "mount the disk", "--lose " + NAME);
   }
 
   @Test
@@ -441,7 +490,7 @@ class MissingDataTest {
     assertThat(scenario.errors())
         .singleElement()
         .asString()
-        .contains("Mount the disk", "--lose " + NAME);
+        .contains("mount the disk", "--lose " + NAME);
   }
 
   @Test

@@ -137,7 +137,8 @@ final class CheckNames {
 
       @Override
       public @Nullable Void visitVariable(VariableTree variable, @Nullable MethodTree method) {
-        if (variable.getModifiers().getFlags().contains(Modifier.STATIC)) {
+        if (variable.getModifiers().getFlags().contains(Modifier.STATIC)
+            || (method == null && variable.getInitializer() instanceof LiteralTree)) {
           values.put(file + "." + variable.getName(), variable.getInitializer());
         }
         return super.visitVariable(variable, method);

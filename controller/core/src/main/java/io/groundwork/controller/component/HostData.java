@@ -1,6 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
@@ -37,5 +38,13 @@ public record HostData(Facts facts, DataRecord record, @Nullable String problem)
   public boolean isGuardOutdated() {
     FileFact file = facts.files().get(DataEvidence.RECORD);
     return file != null && !file.entries().isEmpty();
+  }
+
+  /** Checks whether the guard keeps a unit from starting: its data differs, or has been missing. */
+  public boolean isGuardClosed(String unit) {
+    return new DataHold(unit).paths().stream().anyMatch(facts.files()::containsKey)
+        || record.entries().stream()
+            .filter(each -> each.isInUse() && each.directory().unit().equals(unit))
+            .anyMatch(each -> state(each.path()).flatMap(each::difference).isPresent());
   }
 }

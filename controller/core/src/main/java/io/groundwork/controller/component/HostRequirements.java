@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,6 +56,9 @@ public final class HostRequirements {
     for (String path : paths) {
       dataDirectories.add(new DataDirectory(path, kind, unit));
       evidencePaths.add(DataEvidence.directory(path));
+    }
+    if (kind == DataDirectory.Kind.MEMBER) {
+      evidencePaths.addAll(new DataHold(unit).paths());
     }
     return this;
   }

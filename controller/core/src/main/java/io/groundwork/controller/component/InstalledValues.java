@@ -17,7 +17,7 @@ public interface InstalledValues extends Component {
   }
 
   /** Returns the component's settings that list these directories, as YAML without braces. */
-  default String directorySettings(List<String> directories) {
+  default String directorySettings(List<String> directories, Facts facts) {
     return "data_dir: " + String.join(", ", directories);
   }
 

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * at once.
  */
 public interface RollingRestartPolicy {
+  /**
+   * The check of a member that lacks data which no running member can give back. {@code --lose}
+   * accepts it.
+   */
+  String INCOMPLETE_CHECK = "data-incomplete";
 
   /**
    * Returns the order of restarts: followers first, the leader or active controller last.
@@ -74,6 +79,11 @@ public interface RollingRestartPolicy {
    * @param host host name of the member to start
    */
   default List<Gate> startGates(String host) {
+    return List.of();
+  }
+
+  /** Returns the gates that take the place of {@link #startGates} for a member that is rebuilt. */
+  default List<Gate> rebuildGates(String host) {
     return List.of();
   }
 

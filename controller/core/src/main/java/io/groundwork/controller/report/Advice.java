@@ -21,6 +21,7 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     MACHINE_NOT_REPLACED("To go on without it for good, "),
     REINSTALLED("If the machine was reinstalled, "),
     DISK_UNMOUNTED("If a disk is not mounted, "),
+    DISK_REPAIRED("Once the disk has room and can be written, "),
     DISK_DEAD("If the disk is dead, "),
     DATA_ELSEWHERE("If the data is in another place, "),
     DATA_COPIED("If you have copied the data there, "),

@@ -8,6 +8,8 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -79,19 +81,14 @@ record LostDirectories(List<GoneDirectory> all) {
     }
     DataLoss loss =
         new DataLoss(
-            gone.host(),
-            gone.seen(),
-            gone.hasFiles()
-                ? "the files there may be outdated, or only a part of the data"
-                : "rebuild cannot bring back the files that it had",
-            "Mount the disk, or restore the files. "
-                + (gone.hasFiles()
-                    ? "If you have copied them there: groundwork install --moved "
-                        + gone.name()
-                        + ". "
-                    : "")
-                + "To give them up, add: --lose "
-                + gone.path(),
+            Finding.error(
+                gone.host(),
+                "rebuild-loss",
+                gone.seen(),
+                gone.hasFiles()
+                    ? "the files there may be outdated, or only a part of the data"
+                    : "rebuild cannot bring back the files that it had",
+                gone.recovery().or(Premise.LOSS_ACCEPTED, AdviceStep.again("--lose", gone.path()))),
             Set.of(gone.path()));
     return accepted.contains(gone.path()) || accepted.contains(gone.name())
         ? loss.accepted()

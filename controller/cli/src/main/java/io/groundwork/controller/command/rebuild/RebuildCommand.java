@@ -59,7 +59,7 @@ public final class RebuildCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Topics, and paths of exports and volumes, whose data may be lost, separated by commas."
+          "Topics, and paths of data directories, whose data may be lost, separated by commas."
               + " Required only if no other host has the data; rebuild then names them.")
   private Set<String> lose = Set.of();
 

@@ -123,6 +123,11 @@ final class RebuildHost {
       return;
     }
     context.stopAtError(UnmountedDisks.check(context, planContext, host, options.ignoredDisks()));
+    if (!isInRound) {
+      // A round has mounted the disks that its survey found.
+      context.stopAtError(
+          new OtherDisks(context, planContext, host).findings(options.acceptedLosses()));
+    }
     context.stopAtError(lost.findings(options.acceptedLosses()));
     List<String> question = PendingEdits.announce(context, planContext, host.name());
     HostKeyRetirement keys =

@@ -30,6 +30,11 @@ record RebuildRestartPolicy(RollingRestartPolicy rollingRestartPolicy)
   }
 
   @Override
+  public List<Gate> startGates(String host) {
+    return rollingRestartPolicy.rebuildGates(host);
+  }
+
+  @Override
   public boolean needsAllHosts() {
     return rollingRestartPolicy.needsAllHosts();
   }

@@ -11,6 +11,10 @@ import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -88,21 +92,27 @@ final class UnmountedDisks {
             + String.join(", ", absent)
             + " is not in place, and not mounted is: "
             + unmounted.stream().map(DiskContent::describe).collect(Collectors.joining(", ")),
-        "the data may be there; rebuild would take it for lost, and fill another disk",
-        unmounted.stream()
+        "the data may be there; rebuild would take it for lost, and fill another disk. "
+            + unmounted.stream()
                 .filter(disk -> !disk.isMountable())
                 .map(disk -> disk.howToOpen() + " ")
                 .collect(Collectors.joining())
-            + "Mount it where it was, or add {uuid: "
+            + "Groundwork mounts {uuid: "
             + (mountable.size() == 1 ? mountable.get(0).uuid() : "UUID")
-            + ", mount: DIRECTORY} to hosts."
+            + ", mount: DIRECTORY} in hosts."
             + host.name()
-            + ".baseline.disks; then run rebuild again. If"
-            + " the data is not there, add --ignore-disk "
-            + unmounted.stream()
-                .map(UnmountedDisks::name)
-                .distinct()
-                .collect(Collectors.joining(","))
-            + "; it stays untouched.");
+            + ".baseline.disks itself, and leaves an ignored disk untouched",
+        Advice.when(
+                Premise.DISK_UNMOUNTED,
+                HostTask.MOUNT_DISK.on(host.name(), absent.get(0)),
+                AdviceStep.again())
+            .or(
+                Premise.DATA_LOST,
+                AdviceStep.again(
+                    "--ignore-disk",
+                    unmounted.stream()
+                        .map(UnmountedDisks::name)
+                        .distinct()
+                        .collect(Collectors.joining(",")))));
   }
 }

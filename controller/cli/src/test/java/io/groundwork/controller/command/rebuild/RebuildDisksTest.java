@@ -94,7 +94,7 @@ class RebuildDisksTest {
 
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(refusals().get(0).seen()).contains("/data/share", "xfs on /dev/sdb");
-    assertThat(refusals().get(0).action())
+    assertThat(refusals().get(0).why() + refusals().get(0).action())
         .containsSubsequence(
             "{uuid: " + UUID, "hosts.server.baseline.disks", "--ignore-disk " + UUID);
     assertThat(scenario.journal.of("apply")).isEmpty();
@@ -105,7 +105,7 @@ class RebuildDisksTest {
     server.diskContents = "DEVNAME=/dev/sdb\nTYPE=LVM2_member\nUUID=pv\n";
     rebuild(false);
 
-    assertThat(refusals().get(0).action()).contains("vgchange -ay");
+    assertThat(refusals().get(0).why() + refusals().get(0).action()).contains("vgchange -ay");
   }
 
   @Test

@@ -11,6 +11,10 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -68,7 +72,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
     }
 
     public Finding finding(Level level) {
-      return new Finding(host, CHECK, level, seen, why(), action(), false);
+      return Finding.error(host, CHECK, seen, why(), advice()).withLevel(level);
     }
 
     private String why() {
@@ -82,28 +86,29 @@ public record MissingData(RunContext context, PlanContext hosts) {
       };
     }
 
-    private String action() {
-      String mount = "Mount the disk, or put the directory back, and run the command again. ";
-      String lose = "groundwork install --lose " + name();
-      if (hasFiles()) {
-        return mount
-            + "If you have copied the data there: groundwork install --moved "
-            + name()
-            + ". To go on with these files instead of the data: "
-            + lose;
+    /** Returns the ways to bring the data back. */
+    public Advice recovery() {
+      Advice back =
+          Advice.when(
+              Premise.DISK_UNMOUNTED, HostTask.MOUNT_DISK.on(host, path()), AdviceStep.again());
+      if (!hasFiles()) {
+        back =
+            back.or(
+                Premise.DATA_ELSEWHERE, HostTask.RESTORE_DATA.on(host, path()), AdviceStep.again());
       }
-      return mount
-          + (mayBeEmptyCopy()
-              ? "If you have copied it while it was empty: groundwork install --moved "
-                  + name()
-                  + ". "
-              : "")
-          + (kind() == Kind.MEMBER && (recorded == null || recorded.isInUse())
-              ? "If the data is lost, stop "
-                  + declared.directory().unit()
-                  + " there, and run: groundwork rebuild --host "
-                  + host
-              : "If the data is lost, give it up: " + lose);
+      return hasFiles() || mayBeEmptyCopy()
+          ? back.or(Premise.DATA_COPIED, AdviceStep.run("install", "--moved", name()))
+          : back;
+    }
+
+    private Advice advice() {
+      return !hasFiles() && kind() == Kind.MEMBER && (recorded == null || recorded.isInUse())
+          ? recovery()
+              .or(
+                  Premise.DATA_LOST,
+                  HostTask.STOP_UNIT.on(host, declared.directory().unit()),
+                  AdviceStep.run("rebuild", "--host", host))
+          : recovery().or(Premise.DATA_LOST, AdviceStep.run("install", "--lose", name()));
     }
   }
 

@@ -4,14 +4,12 @@ import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
-import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.ExistingDisk;
-import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The check {@link ReviewCheck#DATA}: no run goes on with a data directory that has lost its data,
@@ -60,10 +57,11 @@ final class DataReview {
     requireDeclared("--moved", decisions.moved(), missing);
     accepted.clear();
     awaited.clear();
-    List<Finding> findings = new ArrayList<>(members);
+    List<Finding> judged = members.stream().map(each -> givenUp(each, losses)).toList();
+    List<Finding> findings = new ArrayList<>(judged);
     List<GoneDirectory> refused = new ArrayList<>();
     for (GoneDirectory gone : missing.all()) {
-      if (isExplained(gone, members)) {
+      if (isExplained(gone, judged)) {
         continue;
       }
       if (decisions.lost().contains(gone.name())) {
@@ -85,72 +83,25 @@ final class DataReview {
     return findings;
   }
 
-  /**
-   * Finds the directories that a removal cannot delete, because their file system is not at their
-   * path. Their data would come back with the next mount.
-   */
+  private Finding givenUp(Finding member, Collection<String> losses) {
+    if (!member.check().equals(RollingRestartPolicy.INCOMPLETE_CHECK)
+        || decisions.lost().stream().noneMatch(name -> name.startsWith(member.host() + ":"))) {
+      return member;
+    }
+    losses.add("On " + member.host() + ", " + member.seen() + "; that is given up.");
+    return Finding.warning(
+        member.host(),
+        member.check(),
+        member.seen(),
+        member.why(),
+        "No action needed: --lose names it.");
+  }
+
+  /** Finds the directories that a removal must not, or cannot, delete. */
   List<Finding> checkDeletion(IntendedChange.Removal removal) {
     MissingData missing = new MissingData(context, removal.planContext());
     requireDeclared("--lose", decisions.lost(), missing);
-    return missing.reached().stream()
-        .filter(host -> removal.hosts().contains(host.name()))
-        .flatMap(
-            host -> Stream.concat(missing.on(host).stream(), notRestored(missing, host).stream()))
-        .filter(gone -> removal.components().contains(gone.declared().component()))
-        .flatMap(gone -> notDeleted(gone).stream())
-        .toList();
-  }
-
-  /**
-   * Returns the directories whose disks an unfinished reinstall has kept, and has not mounted
-   * again. The new system has no record of them yet.
-   */
-  private List<GoneDirectory> notRestored(MissingData missing, Host host) {
-    PlanContext hosts = missing.hosts();
-    if (hosts.facts().values().stream().noneMatch(ReinstallRecord::hasFormerSystem)) {
-      return List.of();
-    }
-    FormerSystem former = ReinstallRecord.newest(context, hosts.facts()).of(host).former();
-    HostData data = HostData.of(hosts.facts(host));
-    List<GoneDirectory> gone = new ArrayList<>();
-    for (Declared each : missing.declared(host)) {
-      String path = each.directory().path();
-      String mount = former == null ? null : former.keptData().get(path);
-      DirectoryState now = data.state(path).orElse(null);
-      if (mount != null
-          && now != null
-          && !now.fileSystem().mountPoint().equals(mount)
-          && data.record().entry(path).filter(RecordedDirectory::hasKnownFileSystem).isEmpty()) {
-        RecordedDirectory kept =
-            RecordedDirectory.awaited(
-                each.component(), each.directory(), new FileSystemId(mount, "", null));
-        String seen = "the reinstall has kept " + path + " on " + mount + ", which is not mounted";
-        gone.add(new GoneDirectory(host.name(), each, kept, now, seen));
-      }
-    }
-    return gone;
-  }
-
-  private Optional<Finding> notDeleted(GoneDirectory gone) {
-    RecordedDirectory recorded = gone.recorded();
-    if (recorded == null
-        || recorded.isInMemory()
-        || recorded.fileSystem().isSame(gone.now().fileSystem())) {
-      return Optional.empty();
-    }
-    String why = "--delete-data does not delete what is on that file system";
-    if (decisions.lost().contains(gone.name()) || gone.isAtItsMountPoint()) {
-      String action = "If that disk still exists, erase it yourself.";
-      return Optional.of(Finding.warning(gone.host(), MissingData.CHECK, gone.seen(), why, action));
-    }
-    return Optional.of(
-        Finding.error(
-            gone.host(),
-            MissingData.CHECK,
-            gone.seen(),
-            why + ", so the data would come back with the next mount",
-            "Mount the disk, and run the command again. If it is gone for good, add: --lose "
-                + gone.name()));
+    return new DeletedDisks(context, decisions).check(removal, missing);
   }
 
   /** Returns warnings for a run that another error has stopped before its plan. */

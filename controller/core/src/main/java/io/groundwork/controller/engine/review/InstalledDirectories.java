@@ -123,7 +123,7 @@ record InstalledDirectories(
         + host.name()
         + ": "
         + (component instanceof InstalledValues values
-            ? name + ": {" + values.directorySettings(directories) + "}"
+            ? name + ": {" + values.directorySettings(directories, facts) + "}"
             : "the directories " + String.join(", ", directories) + " of " + name);
   }
 

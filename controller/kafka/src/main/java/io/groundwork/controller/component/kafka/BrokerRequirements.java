@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.logins.ClusterLogins;
@@ -41,14 +42,14 @@ final class BrokerRequirements {
     HostRequirements requirements =
         new HostRequirements()
             .archive(archive(host))
-            .data(settings.logDirs(), DataDirectory.Kind.MEMBER, Broker.UNIT)
+            .data(MetadataDirectory.withLogDirs(settings), DataDirectory.Kind.MEMBER, Broker.UNIT)
             .heap(settings.heap().bytes())
             .properties(settings.properties())
             .waivers(List.of(PathFileSystem.DATA_PLACE, UnencryptedClients.NAME))
             .ports(ListenerValidation.ports(inventory, host))
             .evidence(ProgramDirectory.evidence(Broker.NAME))
             .evidence(List.of(UnitDropIns.place(Broker.UNIT), Facts.SERVICE_LOCALES))
-            .evidence(settings.logDirs())
+            .evidence(MetadataDirectory.withLogDirs(settings))
             .evidence(BrokerId.paths(host))
             .evidence(LogDirectoryChange.evidence(settings))
             .evidence(UnitSandbox.evidence(Broker.UNIT, settings.logDirs()))

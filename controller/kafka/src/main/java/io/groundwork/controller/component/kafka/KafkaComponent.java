@@ -35,6 +35,7 @@ import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
 import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
@@ -136,7 +137,7 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
 
   @Override
   public List<String> installedDirectories(Facts facts) {
-    return RunningProcess.ofBroker(facts).directories();
+    return MetadataDirectory.withStarted(RunningProcess.ofBroker(facts));
   }
 
   @Override
@@ -161,8 +162,10 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
   }
 
   @Override
-  public String directorySettings(List<String> directories) {
-    return "log_dirs: " + directories;
+  public String directorySettings(List<String> directories, Facts facts) {
+    RunningProcess process = RunningProcess.ofBroker(facts);
+    String metadata = MetadataDirectory.startedSetting(process);
+    return "log_dirs: " + (metadata.isEmpty() ? directories : process.directories()) + metadata;
   }
 
   @Override

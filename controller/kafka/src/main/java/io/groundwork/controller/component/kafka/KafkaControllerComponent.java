@@ -25,6 +25,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.AbsentControllers;
@@ -110,7 +111,7 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
     KafkaControllerSettings settings = Controllers.settings(host);
-    List<String> data = List.of(settings.dataDir());
+    List<String> data = MetadataDirectory.withDataDir(settings);
     List<Host> peers = new ArrayList<>(inventory.with(Controllers.NAME));
     peers.addAll(inventory.with(Broker.NAME));
     HostRequirements requirements =
@@ -125,7 +126,7 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
             .evidence(data)
             .evidence(StorageFormat.evidence(host))
             .evidence(List.of(ServiceUnit.enabledLink(Controllers.UNIT)))
-            .evidence(UnitSandbox.evidence(Controllers.UNIT, data))
+            .evidence(UnitSandbox.evidence(Controllers.UNIT, List.of(settings.dataDir())))
             .evidence(RunningProcess.evidence(Controllers.UNIT, Controllers.PROPERTIES));
     ControllerTakeover.require(requirements, inventory, host);
     HostRequirements withProbe =
@@ -153,7 +154,14 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
 
   @Override
   public List<String> installedDirectories(Facts facts) {
-    return RunningProcess.ofController(facts).directories();
+    return MetadataDirectory.withStarted(RunningProcess.ofController(facts));
+  }
+
+  @Override
+  public String directorySettings(List<String> directories, Facts facts) {
+    return "data_dir: "
+        + directories.get(0)
+        + MetadataDirectory.startedSetting(RunningProcess.ofController(facts));
   }
 
   @Override

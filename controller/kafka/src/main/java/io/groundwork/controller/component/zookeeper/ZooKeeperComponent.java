@@ -138,7 +138,7 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
   }
 
   @Override
-  public String directorySettings(List<String> directories) {
+  public String directorySettings(List<String> directories, Facts facts) {
     return "data_dir: "
         + directories.get(0)
         + (directories.size() > 1 ? ", properties: {dataLogDir: " + directories.get(1) + "}" : "");

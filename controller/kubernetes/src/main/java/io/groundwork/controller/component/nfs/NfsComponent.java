@@ -101,7 +101,7 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
   }
 
   @Override
-  public String directorySettings(List<String> directories) {
+  public String directorySettings(List<String> directories, Facts facts) {
     return "exports: " + directories.stream().map(path -> "{path: " + path + ", …}").toList();
   }
 

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.pulsar;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
@@ -120,7 +121,7 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
   }
 
   @Override
-  public String directorySettings(List<String> directories) {
+  public String directorySettings(List<String> directories, Facts facts) {
     return "directory: "
         + directories.get(0).replaceFirst("/(zookeeper|journal|ledgers|manager)$", "");
   }

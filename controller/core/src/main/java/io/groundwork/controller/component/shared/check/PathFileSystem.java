@@ -5,6 +5,9 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.Optional;
@@ -132,10 +135,8 @@ public final class PathFileSystem {
     } else if (isFull(mount)) {
       check.error(
           describeFullDisk(facts, path),
-          "the disk is full: a service with data there cannot write, and does not start",
-          "Free some space on "
-              + mount.path()
-              + ", or use a larger disk. If it has only a broker's files, see docs/runbook-disk.md.");
+          "the disk is full: a service with data there cannot write, and does not start (docs/runbook-disk.md)",
+          Advice.of(HostTask.ENLARGE_DISK.on(check.host(), path), AdviceStep.again()));
     } else if (there != null && !there.entries().isEmpty()) {
       check.warning(seen, "the service will need more space soon", "Free some space.");
     } else {

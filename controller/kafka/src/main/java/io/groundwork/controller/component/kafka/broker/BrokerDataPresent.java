@@ -4,34 +4,42 @@ import io.groundwork.agent.query.Answer.AssignedPartitions;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Passes when a broker has the partitions that the cluster assigns to it. Checked right before its
- * start if a log directory had no meta.properties when facts were gathered, or if the inventory has
- * dropped one.
+ * start, and before a restart without one of its log directories.
  *
  * <p>Kafka does not check this: it starts, and creates every missing partition empty. If such a
  * broker is the only one in sync, the others follow it and truncate their replicas; if all were
- * down, it may be elected before them. So a broker that is about to start must have all of its
- * partitions, even those that others could replicate to it: they would be copied onto whatever is
- * below an unmounted disk. A serving broker hands its partitions over before it restarts, so it
- * only needs those that no other broker has in sync.
+ * down, it may be elected before them. So a stopped broker must have the partitions that it may
+ * lead. With an empty directory, or during a restore, it must have all of its partitions, even
+ * those that others could replicate to it: they would be copied onto whatever is below an unmounted
+ * disk, or be overwritten by the restore. A serving broker hands its partitions over before it
+ * restarts, so it only needs those that no other broker has in sync.
  *
  * <p>A broker without partitions in the cluster may start: it is new, or its first start failed. So
  * may a broker that got an additional log directory.
@@ -73,19 +81,48 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
 
   @Override
   public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
+    try {
+      return compare(nodeQueries);
+    } catch (UnreadableException e) {
+      if (serves
+          || data().state() != BrokerData.State.INTACT
+          || !broker.logDirectories().dropped().isEmpty()) {
+        throw e;
+      }
+      // The cluster may need this very broker to answer.
+      return new Verdict.Pass("its log directories agree with their checkpoints; " + e.why());
+    }
+  }
+
+  private BrokerData data() {
+    return BrokerData.of(broker);
+  }
+
+  private Optional<Finding> shortage(AssignedPartitions state, NodeQueries nodeQueries)
+      throws UnreadableException {
+    return serves
+        ? Optional.empty()
+        : new RoomForReplicas(brokers, broker.host(), broker.process().facts())
+            .refusal(state, nodeQueries);
+  }
+
+  private Verdict compare(NodeQueries nodeQueries) throws UnreadableException {
     AssignedPartitions state = PartitionAssignments.read(brokers, own(), nodeQueries);
     List<PartitionReplicas> counted = counted(state);
     if (counted.isEmpty()) {
       return new Verdict.Pass("the cluster expects no partition on broker " + broker.id());
     }
-    Missing missing = missing(counted, nodeQueries);
+    Missing missing = missing(state, nodeQueries);
     if (missing.partitions().isEmpty()) {
-      return new Verdict.Pass("partitions found in its log directories: " + counted.size());
+      return shortage(state, nodeQueries)
+          .<Verdict>map(RollingRestartPolicy::verdict)
+          .orElse(
+              new Verdict.Pass("partitions compared with its log directories: " + counted.size()));
     }
     return serves && missing.partitions().stream().allMatch(p -> isBeingCopied(p, state))
         ? new Verdict.NotYet(
             "other brokers still copy " + LogDirectoryChange.some(missing.partitions()))
-        : RollingRestartPolicy.verdict(refusal(missing, state));
+        : RollingRestartPolicy.verdict(refusal(missing));
   }
 
   /**
@@ -95,8 +132,10 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
   List<Finding> refused(NodeQueries nodeQueries) {
     try {
       AssignedPartitions state = PartitionAssignments.read(brokers, own(), nodeQueries);
-      Missing missing = missing(counted(state), nodeQueries);
-      return missing.partitions().isEmpty() ? List.of() : List.of(refusal(missing, state));
+      Missing missing = missing(state, nodeQueries);
+      return missing.partitions().isEmpty()
+          ? shortage(state, nodeQueries).stream().toList()
+          : List.of(refusal(missing));
     } catch (UnreadableException e) {
       return broker.logDirectories().droppedUnasked(nodeQueries).stream().toList();
     }
@@ -138,12 +177,13 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
   private record Missing(List<PartitionReplicas> partitions, List<String> bare) {}
 
   /** A dropped directory may take replicas with it that the cluster no longer counts on. */
-  private Missing missing(List<PartitionReplicas> counted, NodeQueries nodeQueries)
+  private Missing missing(AssignedPartitions state, NodeQueries nodeQueries)
       throws UnreadableException {
+    List<PartitionReplicas> counted = counted(state);
     if (counted.isEmpty()) {
       return new Missing(List.of(), List.of());
     }
-    PartitionDirectories there = PartitionDirectories.query(broker.host(), nodeQueries);
+    PartitionDirectories there = data().query(nodeQueries);
     LogDirectoryChange change = broker.logDirectories();
     // Only a directory that the broker has not run with can hold an outdated copy. If there is
     // none, the dropped ones are not read: their disk may be dead.
@@ -153,37 +193,23 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
                 .anyMatch(
                     PartitionDirectories.query(broker.host(), change.added(), nodeQueries)::holds);
     Set<String> left = mayHaveCopies ? change.leftBehind(serves, nodeQueries) : Set.of();
-    boolean isBare = !there.unmarked().isEmpty();
+    boolean needsAll =
+        (!there.unmarked().isEmpty()
+                && (change.lacksData() || !change.added().containsAll(there.unmarked())))
+            || (data().isGuardClosed() && !data().incomplete().isEmpty());
+    Predicate<PartitionReplicas> mayLead =
+        p ->
+            p.inSync().contains(broker.id())
+                && (!change.dropped().isEmpty() || !isOnServingBroker(p.inSync(), state));
     return new Missing(
         counted.stream()
             .filter(p -> !there.holds(p) || left.contains(p.toString()))
-            .filter(
-                p -> isBare || (!change.dropped().isEmpty() && p.inSync().contains(broker.id())))
+            .filter(p -> needsAll || mayLead.test(p))
             .toList(),
         there.unmarked());
   }
 
-  /** Describes a broker without data that has run, while no other broker can answer. */
-  static Finding unanswered(Broker broker, PlanContext planContext) {
-    return RollingRestartPolicy.missingData(
-        broker.name(),
-        "broker "
-            + broker.id()
-            + " has run here, but there is no meta.properties in "
-            + String.join(
-                ", ",
-                PartitionDirectories.unmarked(broker.host(), planContext.facts(broker.host()))),
-        "it would start with empty partitions, and no other broker has data from which it could"
-            + " copy them",
-        "If a disk is not mounted, mount it. If the data is in another place, correct"
-            + " kafka.log_dirs. If you have added a log directory, start the broker without it"
-            + " first. If the data is lost, start with an empty cluster: groundwork reset"
-            + " --delete-data "
-            + planContext.inventory().cluster()
-            + ", then groundwork install.");
-  }
-
-  private Finding refusal(Missing lack, AssignedPartitions state) {
+  private Finding refusal(Missing lack) {
     List<PartitionReplicas> missing = lack.partitions();
     List<String> dropped = broker.logDirectories().dropped();
     if (!dropped.isEmpty() && (serves || lack.bare().isEmpty())) {
@@ -202,20 +228,15 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
     }
     return RollingRestartPolicy.missingData(
         broker.name(),
-        "no meta.properties in "
-            + String.join(", ", lack.bare())
-            + ", and the log directories lack partitions of broker "
+        (lack.bare().isEmpty()
+                ? ""
+                : "no meta.properties in " + String.join(", ", lack.bare()) + ", and ")
+            + "the log directories lack partitions of broker "
             + broker.id()
             + ": "
             + LogDirectoryChange.some(missing),
         why(missing),
-        "If a disk is not mounted, mount it. If the data is in another place, correct"
-            + " kafka.log_dirs. Then run the command again. If the data is lost, run "
-            + others(state)
-            + "groundwork rebuild --host "
-            + broker.name()
-            + ". If data would be lost, it names the topics and changes nothing until you accept"
-            + " the loss with --lose.");
+        advice(lack));
   }
 
   private String why(List<PartitionReplicas> missing) {
@@ -231,20 +252,31 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
         ? "this broker is still in the ISR: it could become leader without data,"
             + " and the"
             + " other brokers would delete theirs"
-        : "if its disk is not mounted, the broker would copy these partitions again to the file"
-            + " system below the mount point";
+        : "the broker would copy these partitions again, perhaps below the mount point of a missing disk, or into a restore that is under way";
   }
 
-  /**
-   * Returns the advice to start other stopped brokers first: they may have the data, but serve it
-   * only while they run.
-   */
-  private String others(AssignedPartitions state) {
-    String down =
-        brokers.all().stream()
-            .filter(b -> b.id() != broker.id() && !state.registeredBrokers().contains(b.id()))
-            .map(Broker::name)
-            .collect(Collectors.joining(","));
-    return down.isEmpty() ? "" : "groundwork start --only kafka --limit " + down + ", then ";
+  private Advice advice(Missing lack) {
+    String host = broker.name();
+    List<AdviceStep> rebuild = new ArrayList<>();
+    if (serves) {
+      rebuild.add(HostTask.STOP_UNIT.on(host, Broker.UNIT));
+    }
+    rebuild.add(AdviceStep.run("rebuild", "--host", host));
+    String directory =
+        Stream.of(lack.bare(), data().incomplete().keySet(), broker.settings().logDirs())
+            .flatMap(Collection::stream)
+            .findFirst()
+            .orElseThrow();
+    Advice rest =
+        Advice.when(
+                Premise.DATA_ELSEWHERE,
+                HostTask.RESTORE_DATA.on(host, directory),
+                AdviceStep.again())
+            .or(Premise.DATA_LOST, rebuild.toArray(AdviceStep[]::new));
+    return lack.bare().isEmpty()
+        ? rest
+        : Advice.when(
+                Premise.DISK_UNMOUNTED, HostTask.MOUNT_DISK.on(host, directory), AdviceStep.again())
+            .or(rest);
   }
 }

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.Launch;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
@@ -72,7 +73,7 @@ public record BrokerService(
     ArchiveFile archive = planContext.archive(broker.settings().archive());
     return new TarballService(
             NAME, broker.settings().version(), archive, unit(broker, process, protocol, archive))
-        .data(broker.settings().logDirs())
+        .data(MetadataDirectory.withLogDirs(broker.settings()))
         .otherData(controllerData(broker.host()))
         .configuration(files(broker, process, protocol))
         .storage(storage(broker))

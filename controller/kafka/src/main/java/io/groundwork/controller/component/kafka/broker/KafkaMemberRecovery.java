@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafka.broker;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
-import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Gate;
@@ -11,18 +10,14 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
-import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
-import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
-import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
 import io.groundwork.controller.component.kafka.partitions.TopicList;
 import io.groundwork.controller.component.shared.setting.MemberIds;
@@ -35,9 +30,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Checks whether a broker can rejoin after its machine was reinstalled, or be removed. With an
@@ -49,12 +41,6 @@ import java.util.TreeSet;
 public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRecovery {
   private static final int LAYOUT_MILLIS = 30_000;
   private static final int SHOWN = 20;
-
-  /**
-   * Maximum number of topics that can be accepted as lost by name, limited by the length of a
-   * command line.
-   */
-  private static final int GIVEN_UP = 2000;
 
   public static KafkaMemberRecovery of(Inventory all, PlanContext rest, Host host) {
     Inventory inventory = rest.inventory();
@@ -164,36 +150,7 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
 
   @Override
   public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
-    List<String> gone = new ArrayList<>(PartitionDirectories.unmarked(host, facts));
-    gone.addAll(LogDirectoryChange.of(host, facts).dropped());
-    if (gone.isEmpty()) {
-      return List.of();
-    }
-    SortedSet<String> topics;
-    try {
-      topics = lostTopics(nodeQueries);
-    } catch (UnreadableException e) {
-      return List.of(untold(gone, e.why()));
-    }
-    boolean awaits = gone.stream().anyMatch(d -> DataDisks.isNotMountedYet(host, facts, d));
-    return topics.isEmpty() ? List.of() : List.of(loss(new TopicList(topics, 0), gone, awaits));
-  }
-
-  /**
-   * Returns the topics with partitions that only this broker had in sync, and that are missing
-   * there. If it had several disks, some may have survived.
-   */
-  private SortedSet<String> lostTopics(NodeQueries nodeQueries) throws UnreadableException {
-    List<PartitionReplicas> alone =
-        PartitionAssignments.read(others, ownIds(), nodeQueries).partitions().stream()
-            .filter(p -> p.inSync().stream().allMatch(ownIds()::contains))
-            .toList();
-    SortedSet<String> topics = new TreeSet<>();
-    if (!alone.isEmpty()) {
-      PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
-      alone.stream().filter(p -> !there.holds(p)).forEach(p -> topics.add(p.topic()));
-    }
-    return topics;
+    return new RebuildLosses(others, ownIds(), host, facts).find(nodeQueries);
   }
 
   @Override
@@ -208,45 +165,5 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
     } catch (UnreadableException e) {
       return Optional.of("cannot determine which data only this broker has: " + e.why());
     }
-  }
-
-  private DataLoss untold(List<String> gone, String why) {
-    return new DataLoss(
-        host.name(),
-        "no data in " + String.join(", ", gone) + "; " + why,
-        "cannot determine which data only this broker had",
-        "Run the command again when ZooKeeper and the machine answer.",
-        Set.of());
-  }
-
-  /**
-   * Describes the lost topics. The setting {@code unprotected} accepts that topics are offline
-   * during a restart, not that they are lost; that must be accepted for this rebuild.
-   */
-  private DataLoss loss(TopicList topics, List<String> gone, boolean awaits) {
-    boolean nameable = !topics.isCut(GIVEN_UP);
-    return new DataLoss(
-        host.name(),
-        "no other broker has all data of "
-            + (topics.isCut(SHOWN)
-                ? topics.examples(SHOWN) + " (" + topics.count() + " topics)"
-                : topics.examples(SHOWN))
-            + ", and there is no data in "
-            + String.join(", ", gone),
-        awaits
-            ? "the disk for this directory is not mounted: mount it first, so that its data can be"
-                + " checked"
-            : "the broker would start with empty partitions, out-of-date replicas would be"
-                + " truncated to match, and the data of these topics would be lost permanently",
-        "Recover the disk if you can. If another broker has an out-of-date replica, you can keep"
-            + " most of the data: make that broker the leader first (kafka-leader-election.sh"
-            + " --election-type unclean). "
-            + (nameable
-                ? "To accept the loss, name the topics: --lose " + String.join(",", topics.names())
-                : "These are too many topics for --lose ("
-                    + GIVEN_UP
-                    + " at most): first delete topics that are not needed (kafka-topics.sh"
-                    + " --delete)."),
-        awaits || !nameable ? Set.of() : topics.names());
   }
 }

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
@@ -90,12 +91,14 @@ public final class KafkaPreflight {
               "Remount it with exec, or use other compression types.");
     }
     DataOverlaps.check(findings, host, facts);
-    for (String path : settings.logDirs()) {
+    for (String path : MetadataDirectory.withLogDirs(settings)) {
       boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);
       DataDirectoryCheck.check(
           new HostCheck(findings, host.name(), "data-owner"), facts, path, Broker.NAME, awaitsDisk);
       if (!awaitsDisk) {
         PathFileSystem.checkDataDirectory(findings, host, facts, path, SPACE);
+      }
+      if (!awaitsDisk && settings.logDirs().contains(path)) {
         examineVolume(findings, host, facts, path);
         LogDirectoryCheck.check(new HostCheck(findings, host.name(), "log-dirs"), facts, path);
       }

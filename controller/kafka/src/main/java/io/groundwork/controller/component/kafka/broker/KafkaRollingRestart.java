@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.NodeQueries;
@@ -8,7 +7,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.StopCheck;
-import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
@@ -151,7 +149,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   public List<Finding> membersWithoutData(
       List<String> starting, List<String> restarting, NodeQueries nodeQueries) {
     List<Finding> findings = new ArrayList<>();
-    List<String> present = starting.stream().filter(host -> !awaits(host)).toList();
+    List<String> present = starting.stream().filter(host -> !stopped().awaitsDisk(host)).toList();
     List<String> changing = Stream.concat(present.stream(), restarting.stream()).toList();
     combined().ifPresent(all -> findings.addAll(all.membersWithoutData(changing)));
     List<LogDirectoryChange> changes =
@@ -163,7 +161,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
           .map(host -> brokers.brokerOn(host).logDirectories())
           .forEach(change -> change.droppedUnasked(nodeQueries).ifPresent(findings::add));
       return findings.isEmpty() && brokers.metadataStore().needsBroker()
-          ? allDataGone(starting)
+          ? stopped().unanswered(starting)
           : findings;
     }
     List<BrokerDataPresent> gates = new ArrayList<>();
@@ -173,25 +171,15 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
     return findings;
   }
 
-  /**
-   * Finds stopped brokers without data that no other broker can start before. Without ZooKeeper,
-   * only a running broker knows which partitions they had.
-   */
-  private List<Finding> allDataGone(List<String> starting) {
-    boolean mayOneAnswer =
-        brokers.all().stream()
-            .anyMatch(
-                broker ->
-                    !broker.logDirectories().lacksData()
-                        || awaits(broker.name())
-                        || brokers.unreachable().contains(broker.id()));
-    return mayOneAnswer
-        ? List.of()
-        : starting.stream()
-            .map(brokers::brokerOn)
-            .filter(broker -> broker.process().launch() != null)
-            .map(broker -> BrokerDataPresent.unanswered(broker, planContext))
-            .toList();
+  @Override
+  public List<Gate> rebuildGates(String host) {
+    return stopped().awaitsDisk(host) && stopped().canAsk()
+        ? List.of(new RoomForReplicas.OnNewDisk(brokers, brokers.brokerOn(host)))
+        : List.of();
+  }
+
+  private StoppedBrokers stopped() {
+    return new StoppedBrokers(brokers, planContext);
   }
 
   /** Checks whether a log directory had no meta.properties when facts were gathered. */
@@ -201,26 +189,20 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   }
 
   /**
-   * Returns the gate for a broker with an empty or a dropped log directory. A first installation
-   * needs none, because the cluster has no data yet. If no broker can answer, dropped directories
-   * have been checked on the host.
+   * Returns the gate for a stopped broker, or for a serving one with an empty or a dropped log
+   * directory. A first installation needs none, because the cluster has no data yet. If no broker
+   * can answer, dropped directories have been checked on the host.
    */
   private List<BrokerDataPresent> data(String host, boolean serves) {
     Broker broker = brokers.brokerOn(host);
     LogDirectoryChange change = broker.logDirectories();
-    boolean canAsk = !brokers.metadataStore().needsBroker() || brokers.isServing(planContext);
-    return (change.lacksData() || (canAsk && !change.dropped().isEmpty()))
-            && !brokers.isNew(planContext)
+    boolean isNeeded =
+        serves
+            ? change.lacksData() || (stopped().canAsk() && !change.dropped().isEmpty())
+            : stopped().needsGate(broker);
+    return isNeeded && !brokers.isNew(planContext)
         ? List.of(new BrokerDataPresent(brokers, broker, serves))
         : List.of();
-  }
-
-  /** Checks whether the run mounts a disk that may contain the missing data. */
-  private boolean awaits(String host) {
-    Broker broker = brokers.brokerOn(host);
-    Facts facts = planContext.facts(broker.host());
-    return broker.settings().logDirs().stream()
-        .anyMatch(d -> DataDisks.isNotMountedYet(broker.host(), facts, d));
   }
 
   @Override

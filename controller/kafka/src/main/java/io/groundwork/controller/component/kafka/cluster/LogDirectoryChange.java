@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
@@ -52,6 +53,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
   public static List<String> evidence(KafkaSettings settings) {
     List<String> paths = new ArrayList<>();
     settings.logDirs().forEach(directory -> paths.add(directory + "/" + METADATA));
+    settings.logDirs().forEach(directory -> paths.add(DataEvidence.replicas(directory)));
     String own = settings.properties().get(RunningProcess.METADATA_DIR);
     if (own != null && SettingRules.directory(own) == null) {
       paths.add(own + MetaProperties.FILE);

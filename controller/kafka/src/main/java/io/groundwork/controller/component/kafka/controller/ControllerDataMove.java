@@ -1,10 +1,17 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.kafka.cluster.Controller;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.shared.check.UncopiedData;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +28,8 @@ record ControllerDataMove(Controller controller) {
     return former != null && !former.equals(wanted());
   }
 
-  private String wanted() {
+  /** Returns the directory that the inventory gives the metadata. */
+  String wanted() {
     return controller
         .settings()
         .properties()
@@ -30,11 +38,33 @@ record ControllerDataMove(Controller controller) {
 
   /**
    * Refuses the restart of a running controller unless the others are a majority from which it
-   * copies. Only data_dir is formatted for that, not a metadata.log.dir.
+   * copies. That holds only for data_dir, not for a metadata.log.dir.
    */
   Optional<Finding> beforeRestart(int controllers) {
     boolean canCopy = controllers > 2 && wanted().equals(controller.settings().dataDir());
     return canCopy ? Optional.empty() : whileRunning();
+  }
+
+  /** Refuses a controller whose restore has brought its identity back, but not the metadata. */
+  Optional<Finding> unfinishedRestore() {
+    Facts facts = controller.process().facts();
+    Facts.FileFact directory = facts.files().get(wanted());
+    if (directory == null
+        || directory.entries().contains(RunningProcess.METADATA_LOG)
+        || !HostData.of(facts).isGuardClosed(Controllers.UNIT)) {
+      return Optional.empty();
+    }
+    String host = controller.name();
+    return Optional.of(
+        RollingRestartPolicy.missingData(
+            host,
+            wanted() + " lacks " + RunningProcess.METADATA_LOG,
+            "the controller would vote without knowing the topics",
+            Advice.when(
+                    Premise.DATA_ELSEWHERE,
+                    HostTask.RESTORE_DATA.on(host, wanted()),
+                    AdviceStep.again())
+                .or(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", host))));
   }
 
   /** Refuses the restart of a running controller with another directory. */

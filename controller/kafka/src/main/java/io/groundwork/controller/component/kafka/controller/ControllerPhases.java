@@ -16,6 +16,7 @@ import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.CertificatesInUse;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
@@ -97,7 +98,7 @@ public final class ControllerPhases {
               controller.id(),
               controller.listenerName(),
               controller.advertised(),
-              controller.settings().dataDir(),
+              new ControllerDataMove(controller).wanted(),
               controllers.servers(),
               StorageFormat.VOTER);
       List<Resource> own = new ArrayList<>();
@@ -122,7 +123,7 @@ public final class ControllerPhases {
     ArchiveFile archive = planContext.archive(kafka.archive());
     return new TarballService(NAME, kafka.version(), archive, unit(controller, process, archive))
         .sharingProgram(Broker.NAME)
-        .data(List.of(controller.settings().dataDir()))
+        .data(MetadataDirectory.withDataDir(controller.settings()))
         .otherData(host.has(Broker.NAME) ? kafka.logDirs() : List.of())
         .directories(storageFormat.records())
         .configuration(files(controller, process))

@@ -108,7 +108,9 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
       boolean isThere = !isEmpty(controller, format) && !awaitsDisk(controller);
       // A disk that the run mounts explains missing data, but not data in the former directory.
       if (starting.contains(controller.name()) && (isThere || awaitsDisk(controller))) {
-        move.beforeStart(nodeQueries).ifPresent(findings::add);
+        move.beforeStart(nodeQueries)
+            .or(() -> isThere ? move.unfinishedRestore() : Optional.empty())
+            .ifPresent(findings::add);
       } else if (restarting.contains(controller.name()) && isThere) {
         move.beforeRestart(controllers.all().size()).ifPresent(findings::add);
       }

@@ -12,6 +12,9 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +66,7 @@ public record OfflineDirectories(Brokers brokers) {
                 "broker "
                     + id
                     + " stopped using it after an I/O error, and serves none of its partitions",
-                action(broker));
+                advice(broker, directory));
       }
     }
   }
@@ -82,7 +85,7 @@ public record OfflineDirectories(Brokers brokers) {
               .warning(
                   seen(broker, directory),
                   "it stays so until the broker restarts, and topics with a partition that has no leader cannot be checked for lost messages",
-                  action(broker));
+                  advice(broker, directory).text());
         }
       }
     }
@@ -117,7 +120,12 @@ public record OfflineDirectories(Brokers brokers) {
       if (!directories.isEmpty()) {
         Broker broker = brokers.withId(id);
         return new Verdict.Never(
-            seen(broker, directories.get(0)) + "; " + why + ". " + action(broker));
+            seen(broker, directories.get(0))
+                + "; "
+                + why
+                + ". "
+                + advice(broker, directories.get(0)).text(),
+            advice(broker, directories.get(0)));
       }
     }
     return new Verdict.NotYet(why);
@@ -136,7 +144,7 @@ public record OfflineDirectories(Brokers brokers) {
 
   /** Describes an offline directory, and what to do. */
   static String describe(Broker broker, String directory) {
-    return seen(broker, directory) + ". " + action(broker);
+    return seen(broker, directory) + ". " + advice(broker, directory).text();
   }
 
   /**
@@ -153,9 +161,16 @@ public record OfflineDirectories(Brokers brokers) {
     return broker.name() + ": " + directory + " is offline";
   }
 
-  private static String action(Broker broker) {
-    return "Check the disk, its free space and the permissions. Then run 'groundwork restart --only kafka --limit "
-        + broker.name()
-        + "'. If the disk has died, take the directory out of the host's kafka.log_dirs, and run install. If it is full, see docs/runbook-disk.md.";
+  private static Advice advice(Broker broker, String directory) {
+    List<String> rest =
+        broker.settings().logDirs().stream().filter(each -> !each.equals(directory)).toList();
+    return Advice.when(
+            Premise.DISK_REPAIRED,
+            AdviceStep.run("restart", "--only", Broker.NAME, "--limit", broker.name()))
+        .or(
+            Premise.DISK_DEAD,
+            new AdviceStep.EditInventory(
+                List.of("hosts", broker.name(), Broker.NAME, "log_dirs"), rest.toString()),
+            AdviceStep.run("install"));
   }
 }

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
@@ -252,14 +253,19 @@ public record StorageFormat(String clusterId, String firstControllers) {
     Optional.ofNullable(kafka.features())
         .ifPresent(release -> options.addAll(List.of("--release-version", release.toString())));
     return storage(
-        planContext, controller.host(), List.of(controller.settings().dataDir()), config, options);
+        planContext,
+        controller.host(),
+        MetadataDirectory.withDataDir(controller.settings()),
+        config,
+        options);
   }
 
   /** Returns the resource for the formatted directories of a broker. */
   public KafkaStorage storage(PlanContext planContext, Broker broker, String config) {
     KafkaSettings kafka = broker.settings();
     List<String> options = kafka.combined() ? laterVoter(planContext) : List.of();
-    return storage(planContext, broker.host(), kafka.logDirs(), config, options);
+    return storage(
+        planContext, broker.host(), MetadataDirectory.withLogDirs(kafka), config, options);
   }
 
   /** Returns the options for a controller of an existing cluster. Static voters take none. */

@@ -2,7 +2,10 @@ package io.groundwork.controller.component.kafka.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -18,6 +21,7 @@ import io.groundwork.controller.report.Event.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.Test;
  * node2, node3.
  */
 class BrokerDataMissingTest {
+  private static final long SHARED_BYTES = 600_000_000;
+
   private final FakeZnodes znodes = new FakeZnodes();
   private final Map<String, String> directories = new HashMap<>();
   private final PlanContextBuilder cluster = PlanContextBuilder.threeNodes();
@@ -34,6 +40,20 @@ class BrokerDataMissingTest {
 
   private final NodeQueries nodeQueries =
       (host, query) -> {
+        if (query instanceof KafkaQuery.Layout) {
+          return new Answer.Layout(
+              List.of(1, 2),
+              List.of(
+                  new Answer.PartitionLayout(
+                      "shared",
+                      0,
+                      1,
+                      List.of(0, 1, 2),
+                      List.of(1, 2),
+                      List.of(),
+                      List.of(),
+                      List.of(0L, SHARED_BYTES, SHARED_BYTES))));
+        }
         Answer kept = zookeeperAnswers ? znodes.answer(query) : null;
         if (kept != null) {
           return kept;
@@ -75,7 +95,7 @@ class BrokerDataMissingTest {
     assertThat(refused.level()).isEqualTo(Level.ERROR);
     assertThat(refused.seen()).contains("/var/lib/kafka", "broker 0", "alone-0", "shared-0");
     assertThat(refused.why()).contains("no other broker has all data of alone");
-    assertThat(refused.action()).contains("mount it", "groundwork rebuild --host node1", "--lose");
+    assertThat(refused.action()).contains("mount the disk", "groundwork rebuild --host node1");
     assertThat(checkStart()).isInstanceOf(Verdict.Never.class);
   }
 
@@ -85,8 +105,7 @@ class BrokerDataMissingTest {
     znodes.remove("/kafka/brokers/ids/2");
 
     assertThat(missingData().why()).contains("this broker is still in the ISR");
-    assertThat(missingData().action())
-        .contains("run groundwork start --only kafka --limit node2, then groundwork rebuild");
+    assertThat(missingData().action()).contains("run groundwork rebuild");
   }
 
   @Test
@@ -115,12 +134,60 @@ class BrokerDataMissingTest {
   }
 
   @Test
-  void aBrokerWithItsDataNeedsNoCheck() {
+  void theMetaFileDoesNotStandForThePartitions() {
     partition("alone", "[0]", "[0]");
     brokerId("node1", 0);
+    directories.put("/var/lib/kafka", "meta.properties");
+    assertThat(missingData().seen())
+        .isEqualTo("the log directories lack partitions of broker 0: alone-0");
+    assertThat(checkStart()).isInstanceOf(Verdict.Never.class);
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
+        .flatExtracting(MemberRecovery.DataLoss::names)
+        .containsExactly("alone");
+  }
 
-    assertThat(cluster.rollingRestartPolicy("kafka").startGates("node1")).isEmpty();
-    assertThat(membersWithoutData(List.of("node1"), List.of())).isEmpty();
+  @Test
+  void aPartitionThatIsCutShortCountsAsMissing() {
+    partition("alone", "[0]", "[0]");
+    directories.put("/var/lib/kafka", "alone-0\nmeta.properties");
+    checkpointFinds("alone-0");
+    assertThat(missingData().seen()).contains("alone-0");
+    checkpointFinds("");
+    assertThat(checkStart()).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void aReplicaIsCopiedAgainUnlessARestoreIsUnderWay() {
+    partition("shared", "[0,1,2]", "[1,2]");
+    directories.put("/var/lib/kafka", "meta.properties");
+    checkpointFinds("shared-0");
+    assertThat(checkStart()).isInstanceOf(Verdict.Pass.class);
+    cluster.facts("node1").file(new DataHold("kafka.service").paths().get(0), "");
+    assertThat(missingData().why()).contains("a restore that is under way");
+  }
+
+  @Test
+  void replicasThatDoNotFitPreventARebuildAndAStart() {
+    partition("shared", "[0,1,2]", "[1,2]");
+    directories.put("/var/lib/kafka", "meta.properties");
+    brokerId("node1", 0);
+    cluster.facts("node1").mount("/dev/sdb", "/var/lib", "xfs", SHARED_BYTES - 1);
+    assertThat(missingData().check()).isEqualTo("replica-space");
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
+        .containsExactly(new MemberRecovery.DataLoss(missingData(), Set.of()));
+    cluster.facts("node1").mount("/dev/sdc", "/var/lib/kafka", "xfs", SHARED_BYTES);
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries)).isEmpty();
+  }
+
+  @Test
+  void roomOnAnotherDiskDoesNotHelpTheOneThatGetsTheReplicas() {
+    twoDisks();
+    partition("shared", "[0,1,2]", "[1,2]");
+    directories.put("/data/1", "first-0\nmeta.properties");
+    cluster.facts("node1").mount("/dev/sdb", "/data/2", "xfs", SHARED_BYTES / 2);
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.finding().seen()).contains("/data/2 has room for"));
   }
 
   @Test
@@ -254,5 +321,10 @@ class BrokerDataMissingTest {
     List<Gate> gates = cluster.rollingRestartPolicy("kafka").startGates("node1");
     assertThat(gates).hasSize(1);
     return gates.get(0).check(nodeQueries);
+  }
+
+  private void checkpointFinds(String incomplete) {
+    brokerId("node1", 0);
+    cluster.facts("node1").file(DataEvidence.replicas("/var/lib/kafka"), incomplete);
   }
 }

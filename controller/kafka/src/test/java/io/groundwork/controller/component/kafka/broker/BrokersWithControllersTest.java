@@ -3,6 +3,8 @@ package io.groundwork.controller.component.kafka.broker;
 import static io.groundwork.controller.fixture.Kafka4Install.BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
@@ -152,7 +154,29 @@ class BrokersWithControllersTest {
   }
 
   @Test
-  void brokersWithDataStartWithoutAGate() {
+  void aRestoredBrokerWaitsForAnIntactOneIfThereIsAny() {
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
+    String hold = new DataHold("kafka.service").paths().get(0);
+    cluster.facts("node1").file(hold, "");
+    assertThat(cluster.rollingRestartPolicy(BROKER).startGates("node1")).hasSize(1);
+    cluster.hosts().forEach(host -> cluster.facts(host).file(hold, ""));
+    assertThat(cluster.rollingRestartPolicy(BROKER).startGates("node1").size()).isZero();
+  }
+
+  @Test
+  void ifAllCopiesAreIncompleteTheirCheckpointsRefuseTheStart() {
+    for (String host : cluster.hosts()) {
+      cluster.facts(host).withoutListeners().file(DataEvidence.replicas("/var/lib/kafka"), "t-0");
+    }
+    assertThat(withoutData("node1"))
+        .singleElement()
+        .asString()
+        .contains("all or part of t-0", "install --lose node1:/var/lib/kafka");
+  }
+
+  @Test
+  void intactBrokersOfAStoppedClusterStartWithoutAGate() {
+    cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
     for (String host : cluster.hosts()) {
       assertThat(cluster.rollingRestartPolicy(BROKER).startGates(host)).isEmpty();
     }

@@ -6,6 +6,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -192,6 +194,25 @@ class LogDirectoryEditTest {
     assertThat(FindingText.problems(cluster.preflight("kafka")))
         .containsExactly(
             "E node2 log-dirs: the broker has its copy of the metadata in /data/1, but metadata.log.dir is /data/2");
+  }
+
+  @Test
+  void aDirectoryForTheMetadataIsGuardedCreatedAndFormatted() {
+    cluster.set("/hosts/node2/kafka/properties", "{metadata.log.dir: /meta}");
+    assertThat(
+            new KafkaComponent()
+                .requirements(cluster.inventory(), cluster.host("node2"))
+                .dataDirectories())
+        .contains("/meta");
+    assertThat(cluster.resources("kafka", "node2"))
+        .extracting(Resource::id)
+        .contains("directory /meta", "formatted /data/1, /data/2, /meta");
+    assertThat(cluster.resources("kafka", "node2"))
+        .as("another unit would restart the broker")
+        .filteredOn(Unit.class::isInstance)
+        .singleElement()
+        .asString()
+        .doesNotContain(" /meta");
   }
 
   @Test

@@ -1,0 +1,35 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.node.Node;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The empty file that keeps a member's {@link DataGuard} closed once its data has been missing. The
+ * first file of a restore would open it otherwise. Only a start by Groundwork, which has compared
+ * the data before, deletes it.
+ */
+public record DataHold(String unit) {
+  /** kubeadm starts the kubelet by itself, and etcd refuses incomplete files. */
+  public static boolean covers(DataDirectory directory) {
+    return directory.kind() == DataDirectory.Kind.MEMBER
+        && !directory.unit().equals("kubelet.service");
+  }
+
+  /** Returns its place, and the one that the guard takes if the system disk cannot be written. */
+  public List<String> paths() {
+    return List.of(DataRecord.PATH + "-held." + unit, "/run/groundwork-data-held." + unit);
+  }
+
+  public void set(Node node) throws IOException {
+    node.write(paths().get(0), new byte[0], 0, 0, 0600);
+  }
+
+  public void release(Node node) throws IOException {
+    for (String path : paths()) {
+      if (node.stat(path) != null) {
+        node.delete(path);
+      }
+    }
+  }
+}

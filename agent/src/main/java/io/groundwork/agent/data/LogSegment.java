@@ -1,0 +1,84 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** A segment of a Kafka partition on the disk. Only its indexes and batch headers are read. */
+public record LogSegment(String directory, long baseOffset) {
+  private static final Pattern NAME = Pattern.compile("0[0-9]{19}\\.log");
+  private static final int CHUNK = 64 << 10;
+
+  // Positions in the header of a record batch.
+  private static final int LENGTH = 8;
+  private static final int AFTER_LENGTH = 12;
+  private static final int MAGIC = 16;
+  private static final int LAST_OFFSET_DELTA = 23;
+  private static final int HEADER = 43;
+
+  /** Returns the segments among the sorted files of a partition, the oldest first. */
+  public static List<LogSegment> among(String directory, List<String> names) {
+    return names.stream()
+        .filter(NAME.asMatchPredicate())
+        .map(name -> new LogSegment(directory, Long.parseLong(name.substring(0, 20))))
+        .toList();
+  }
+
+  public String file(String extension) {
+    return String.format(Locale.ROOT, "%s/%020d.%s", directory, baseOffset, extension);
+  }
+
+  public long bytes(NodeView node) throws IOException {
+    PathStatus status = node.stat(file("log"));
+    return status == null ? 0 : status.size();
+  }
+
+  /** Checks whether it is known to end before an offset. That needs the index of a clean stop. */
+  boolean endsBefore(long offset, NodeView node) throws IOException {
+    if (baseOffset >= offset) {
+      return false;
+    }
+    ByteBuffer entry = lastEntry("index", 8, node);
+    if (entry.limit() < 8) {
+      return bytes(node) <= CHUNK * 32 && endOffset(0, node) < offset;
+    }
+    // An index that was still open ends with zeros.
+    return entry.getLong(0) > 0
+        && endOffset(Integer.toUnsignedLong(entry.getInt(4)), node) < offset;
+  }
+
+  private ByteBuffer lastEntry(String index, int size, NodeView node) throws IOException {
+    return ByteBuffer.wrap(
+        node.stat(file(index)) == null ? new byte[0] : node.readEnd(file(index), size));
+  }
+
+  /** Returns the offset after the last complete batch, reading from the position of a batch. */
+  private long endOffset(long from, NodeView node) throws IOException {
+    long size = bytes(node);
+    long end = baseOffset;
+    ByteBuffer chunk = ByteBuffer.allocate(0);
+    long chunkStart = from;
+    long position = from;
+    while (position + MAGIC < size) {
+      if (position + HEADER > chunkStart + chunk.limit()) {
+        chunk = ByteBuffer.wrap(Arrays.copyOf(node.readAt(file("log"), position, CHUNK), CHUNK));
+        chunkStart = position;
+      }
+      int at = (int) (position - chunkStart);
+      long length = chunk.getInt(at + LENGTH);
+      position += AFTER_LENGTH + length;
+      if (length <= 0 || position > size) {
+        break;
+      }
+      // The formats before Kafka 0.11 begin with their last offset.
+      boolean isBatch = chunk.get(at + MAGIC) >= 2;
+      end = chunk.getLong(at) + (isBatch ? chunk.getInt(at + LAST_OFFSET_DELTA) : 0) + 1;
+    }
+    return end;
+  }
+}

@@ -1,0 +1,52 @@
+package io.groundwork.controller.component.kafka.cluster;
+
+import io.groundwork.controller.component.shared.setting.SettingRules;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The property metadata.log.dir, which gives a KRaft process one more data directory. */
+public final class MetadataDirectory {
+  private MetadataDirectory() {}
+
+  /** Returns a broker's log directories, followed by that directory if it is another one. */
+  public static List<String> withLogDirs(KafkaSettings settings) {
+    return settings.stage().hasZooKeeperBrokers()
+        ? settings.logDirs()
+        : added(settings.logDirs(), settings.properties().get(RunningProcess.METADATA_DIR));
+  }
+
+  /** Returns a controller's data directories. The last one has the metadata. */
+  public static List<String> withDataDir(KafkaControllerSettings settings) {
+    return added(
+        List.of(settings.dataDir()), settings.properties().get(RunningProcess.METADATA_DIR));
+  }
+
+  /** Returns the data directories that a process was last started with. */
+  public static List<String> withStarted(RunningProcess process) {
+    MetadataStage stage = process.stage();
+    return stage != null && stage.hasZooKeeperBrokers()
+        ? process.directories()
+        : added(process.directories(), process.metadataDirectory());
+  }
+
+  /** Returns the setting that a process was started with, after a comma; empty if it had none. */
+  public static String startedSetting(RunningProcess process) {
+    return withStarted(process).equals(process.directories())
+        ? ""
+        : ", properties: {"
+            + RunningProcess.METADATA_DIR
+            + ": "
+            + process.metadataDirectory()
+            + "}";
+  }
+
+  private static List<String> added(List<String> directories, @Nullable String own) {
+    return Stream.concat(
+            directories.stream(),
+            Stream.ofNullable(own)
+                .filter(
+                    path -> SettingRules.directory(path) == null && !directories.contains(path)))
+        .toList();
+  }
+}

@@ -1,0 +1,85 @@
+package io.groundwork.controller.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.groundwork.controller.fixture.AdviceFollower;
+import io.groundwork.controller.fixture.AdviceJson;
+import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
+import io.groundwork.inventory.SecretPrograms.Ending;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows Groundwork's advice on the lab, with a script for each kind of work on a host. */
+final class ScriptedOperator extends AdviceFollower {
+  private final Lab lab;
+  private final HostsYaml inventory;
+  private final Set<Premise> known;
+  private final Map<HostTask, String> scripts = new EnumMap<>(HostTask.class);
+
+  ScriptedOperator(Lab lab, HostsYaml inventory, Premise... known) {
+    this.lab = lab;
+    this.inventory = inventory;
+    this.known = Set.of(known);
+  }
+
+  ScriptedOperator able(HostTask task, String script) {
+    scripts.put(task, script);
+    return this;
+  }
+
+  /** Runs one command with JSON output. */
+  CommandOutput once(String... command) {
+    Stream<String> options = Stream.of("-i", inventory.write().toString(), "--output", "json");
+    return Groundwork.start(Stream.concat(Stream.of(command), options).toArray(String[]::new))
+        .await(Duration.ofMinutes(8));
+  }
+
+  @Override
+  protected Ending run(List<String> command) {
+    CommandOutput output = once(command.toArray(String[]::new));
+    List<JsonNode> errors =
+        output.events().stream()
+            .filter(
+                each ->
+                    each.path("level").asText().equals("error")
+                        || (!each.has("level") && (each.has("why") || each.has("error"))))
+            .toList();
+    String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
+    System.out.println(command + ": exit " + output.exit() + "\n" + problems);
+    return new Ending(
+        command,
+        output.exit(),
+        errors.stream()
+            .map(each -> new Offer(each.path("host").textValue(), AdviceJson.read(each)))
+            .toList(),
+        problems);
+  }
+
+  @Override
+  protected boolean holds(Premise premise, @Nullable String host) {
+    return known.contains(premise);
+  }
+
+  @Override
+  protected void carryOut(AdviceStep.OnHost step) {
+    lab.asRoot(
+        step.host(),
+        step.task() == HostTask.STOP_UNIT
+            ? "systemctl stop " + step.subject()
+            : Objects.requireNonNull(scripts.get(step.task()), this::journal));
+  }
+
+  @Override
+  protected void edit(AdviceStep.EditInventory step) {
+    inventory.set("/" + String.join("/", step.keys()), Objects.requireNonNull(step.value()));
+  }
+}
