@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * @param secrets all secret texts that were filled in, which must be masked in all output
  * @param programs what reads the stored secrets in this run, also those of other inventories
  * @param content what the files say, for a comparison with earlier inventories
+ * @param reinstated the users whose retired password the command line asks for
  */
 public record Inventory(
     Path file,
@@ -25,10 +27,22 @@ public record Inventory(
     Map<String, Host> hosts,
     List<Secret> secrets,
     SecretPrograms programs,
-    InventoryContent content) {
+    InventoryContent content,
+    Set<String> reinstated) {
 
   public Inventory {
     hosts = new HostMap(hosts);
+  }
+
+  /** Creates an inventory as its files have it. */
+  public Inventory(
+      Path file,
+      String cluster,
+      Map<String, Host> hosts,
+      List<Secret> secrets,
+      SecretPrograms programs,
+      InventoryContent content) {
+    this(file, cluster, hosts, secrets, programs, content, Set.of());
   }
 
   /** Creates an inventory that may not run programs. */
@@ -40,14 +54,19 @@ public record Inventory(
   public Inventory filter(Predicate<Host> wanted) {
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
-    return new Inventory(file, cluster, left, secrets, programs, content);
+    return new Inventory(file, cluster, left, secrets, programs, content, reinstated);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
   public Inventory with(Host host) {
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
-    return new Inventory(file, cluster, all, secrets, programs, content);
+    return new Inventory(file, cluster, all, secrets, programs, content, reinstated);
+  }
+
+  /** Returns the inventory in which these users get their retired password back. */
+  public Inventory reinstating(Set<String> users) {
+    return new Inventory(file, cluster, hosts, secrets, programs, content, users);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

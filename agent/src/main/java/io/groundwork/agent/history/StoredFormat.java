@@ -42,8 +42,13 @@ public record StoredFormat(long number) {
 
   /** Says why data in a newer format are not read. */
   public String refusal() {
+    return refusal(CURRENT);
+  }
+
+  /** Says why a record with its own numbering is not read. */
+  public String refusal(int newest) {
     return (number == UNKNOWN ? "it has an unknown format" : "it has format " + number)
         + ", and this version of Groundwork reads up to format "
-        + CURRENT;
+        + newest;
   }
 }

@@ -19,6 +19,7 @@ import io.groundwork.controller.engine.plan.PlanOverview;
 import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.ComponentRecords;
 import io.groundwork.controller.engine.review.DataDecisions;
 import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "A higher kubeadm.version upgrades the Kubernetes cluster, node by node. Its certificates are"
           + " renewed in their last 30 days.",
       "",
-      "At a terminal, asks before members of a running cluster restart, and before a migration from ZooKeeper ends."
+      "At a terminal, asks before members of a running cluster restart, a password or key is retired, or a migration from ZooKeeper ends."
     },
     footer = {
       "",
@@ -69,7 +70,7 @@ public final class InstallCommand extends HostCommand {
 
   @Option(
       names = "--yes",
-      description = "Do not ask before members restart. Scripts without a terminal are not asked.")
+      description = "Do not ask for confirmation. Scripts without a terminal are not asked.")
   private boolean yes;
 
   @Option(
@@ -100,6 +101,13 @@ public final class InstallCommand extends HostCommand {
       description =
           "You have copied the data of this directory to the file system that it is on now. May be repeated.")
   private Set<String> moved = Set.of();
+
+  @Option(
+      names = "--reinstate",
+      paramLabel = "USER",
+      description =
+          "Make this user's retired password valid again: the given one, or else the last computed one. May be repeated; --yes does not imply it.")
+  private Set<String> reinstated = Set.of();
 
   private @Nullable SavedPlan savedPlan;
   private UserConsent consent;
@@ -155,6 +163,10 @@ public final class InstallCommand extends HostCommand {
 
   @Override
   public void run(RunContext context) {
+    install(context.withInventory(context.runInputs().inventory().reinstating(reinstated)));
+  }
+
+  private void install(RunContext context) {
     Preflight preflight = new Preflight(context);
     ChangeReview review =
         new ChangeReview(
@@ -187,6 +199,7 @@ public final class InstallCommand extends HostCommand {
     CorrectedPasswords.report(plan, context.runInputs().events());
     PendingTakeovers.announce(context, plan);
     List<String> question = new ArrayList<>(change.stages().consequences());
+    question.addAll(new ComponentRecords(context).announce(plan));
     if (changes.components().stream().anyMatch(ComponentChange::oneAtATime)
         || change.stages().expects(Timing.TRANSITION)
         || change.stages().expects(Timing.MAINTENANCE)) {

@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.plan.PlanTransfers;
 import io.groundwork.controller.engine.plan.SavedPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.ComponentRecords;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.EventSink;
@@ -99,6 +100,7 @@ public final class PlanCommand extends HostCommand {
       events.add(new Event.PlanDetail(effect.host(), effect.component(), effect.text()));
     }
     CorrectedPasswords.report(plan, events);
+    List<String> unused = new ComponentRecords(context).announce(plan);
     if (out != null) {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());
       events.add(new Event.PlanSaved(out.toString(), options.limit, options.only, random));

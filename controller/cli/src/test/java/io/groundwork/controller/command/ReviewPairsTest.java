@@ -197,8 +197,7 @@ class ReviewPairsTest {
             Map.of());
     HostProgress progress =
         new HostProgress(HostProgress.State.INSTALLING, former, List.of(), null);
-    String text =
-        new ReinstallRecord(1, 1, Map.of(host + ".test", progress), null).file().content();
+    String text = new ReinstallRecord(1, Map.of(host + ".test", progress), null).file().content();
     hosts.run.nodes.values().forEach(node -> node.facts.file(ReinstallRecord.EVIDENCE, text));
   }
 

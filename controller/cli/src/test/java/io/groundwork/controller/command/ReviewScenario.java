@@ -28,6 +28,7 @@ import io.groundwork.controller.command.reinstall.Installer;
 import io.groundwork.controller.command.reinstall.NewHostKeys;
 import io.groundwork.controller.command.reinstall.ReinstallOperation;
 import io.groundwork.controller.command.reinstall.ReinstallOptions;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.command.remove.DataDeletionConsent;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.remove.RemoveOperation.RemoveOptions;
@@ -264,7 +265,7 @@ final class ReviewScenario {
         };
     return new ReinstallOperation(
         new ReinstallOptions(
-            dryRun ? null : installer, Duration.ofMinutes(1), false, null, consent),
+            dryRun ? null : installer, Duration.ofMinutes(1), RoundChoice.CONTINUE, null, consent),
         new NewHostKeys(kept, Map.of(), run.cache));
   }
 }

@@ -22,6 +22,9 @@ public interface RecordKeeper {
   void checkPlan(
       PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries, Findings findings);
 
+  /** Says in sentences what the record will forbid, or allow again, because of the plan. */
+  List<String> consequences(PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries);
+
   /** Returns the record as it is once the plan counts as applied, for hosts that have another. */
   Map<String, Resource> records(
       PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries);

@@ -26,6 +26,7 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     DATA_ELSEWHERE("If the data is in another place, "),
     DATA_COPIED("If you have copied the data there, "),
     DATA_LOST("If the data is lost, "),
+    RETIRED_BY_MISTAKE("If it was retired by mistake, "),
     LOSS_ACCEPTED("To accept the loss, "),
     FORMER_NAME_WANTED("To give the machine its own name back, "),
     PRESENT_NAME_WANTED("To leave it so, "),

@@ -100,7 +100,7 @@ public class FakeComponent implements InstalledValues, StorageProvider {
       };
   public Function<RunControl, LiveStages> liveStages = run -> LiveStages.NONE;
 
-  private FakeComponent(String name) {
+  protected FakeComponent(String name) {
     this.name = name;
     recovery = new FakeRecovery(name);
   }

@@ -164,6 +164,9 @@ record HostReinstall(
     PlanContext hosts = withHost();
     if (seen instanceof OldSystem) {
       startAgain(hosts);
+      if (options.choice() == ReinstallOptions.RoundChoice.ABANDON) {
+        return new ClusterServices(context, new Preflight(context).refreshFacts(hosts));
+      }
       throw context.refuse(
           name(),
           late,
@@ -223,7 +226,7 @@ record HostReinstall(
   }
 
   /** Puts the old system back into service. */
-  private void startAgain(PlanContext hosts) {
+  void startAgain(PlanContext hosts) {
     copies.advance(host, State.STOPPING);
     new GateRunner(context).requireOpen(List.of(new ClockCorrect(name(), others())));
     DataRestore.apply(context, host, "Start", exporters(new ClusterServices(context, hosts)));

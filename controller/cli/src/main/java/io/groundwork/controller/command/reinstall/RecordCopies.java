@@ -34,15 +34,6 @@ final class RecordCopies {
         .toList();
   }
 
-  /** Records that these hosts are due. What is known of an unfinished one stays. */
-  void begin(List<Host> due) {
-    ReinstallRecord next = record;
-    for (Host host : due) {
-      next = next.with(host, next.isDone(host) ? HostProgress.DUE : next.of(host));
-    }
-    write(next);
-  }
-
   /**
    * The last host opens the lock-out in the same write, so the round never looks complete early.
    */

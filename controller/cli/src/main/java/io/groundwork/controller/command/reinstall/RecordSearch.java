@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reinstall;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.reboot.RebootOperation;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.HostProgress;
 import io.groundwork.controller.engine.review.ReinstallRecord;
@@ -50,7 +51,9 @@ record RecordSearch(RunContext context, NewHostKeys keys, boolean acceptsKeys) {
         keys.trust(context, host, progress);
       }
       try (Session session = context.runInputs().connector().open(host)) {
-        return Map.of(host.name(), session.gatherFacts(List.of(ReinstallRecord.EVIDENCE)));
+        return Map.of(
+            host.name(),
+            session.gatherFacts(List.of(ReinstallRecord.EVIDENCE, ClusterRecord.EVIDENCE)));
       }
     } catch (SessionException e) {
       // The run reports it when it connects, unless this is the host that it waits for.

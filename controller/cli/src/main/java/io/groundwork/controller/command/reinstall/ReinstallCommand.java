@@ -5,6 +5,7 @@ import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
 import io.groundwork.controller.command.execution.TerminalPrompt;
 import io.groundwork.controller.command.reboot.RebootCommand;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.ssh.SshHostKeys;
@@ -64,8 +65,15 @@ public final class ReinstallCommand implements Callable<Integer> {
 
   @Option(
       names = "--again",
-      description = "Begin a new round for machines that an earlier one has reinstalled.")
+      description =
+          "Begin a new round for machines that an earlier one has reinstalled, or continue that new round.")
   private boolean again;
+
+  @Option(
+      names = "--abandon",
+      description =
+          "End the round: machines that are still due keep their system. One that is out of service comes back first.")
+  private boolean abandon;
 
   @Option(
       names = "--dry-run",
@@ -94,7 +102,12 @@ public final class ReinstallCommand implements Callable<Integer> {
           "--only is not supported by reinstall, because a machine loses all of its components",
           "Select the machines with --limit, by name, role or group.");
     }
-    if (!dryRun && program == null) {
+    if (abandon && (again || dryRun || program != null || !options.limit.isEmpty())) {
+      return execution.refuse(
+          "--abandon ends the whole round, and runs no program",
+          "Omit --again, --dry-run, --limit and --with.");
+    }
+    if (!dryRun && !abandon && program == null) {
       return execution.refuse(
           "--with is missing",
           "Name the program that reinstalls one machine, or see the survey with --dry-run.");
@@ -111,7 +124,7 @@ public final class ReinstallCommand implements Callable<Integer> {
               new ReinstallOptions(
                   dryRun ? null : installer,
                   RebootCommand.bootTimeout(bootTimeout),
-                  again,
+                  abandon ? RoundChoice.ABANDON : again ? RoundChoice.AGAIN : RoundChoice.CONTINUE,
                   directory,
                   TerminalPrompt.consent(yes)),
               new NewHostKeys(

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reinstall;
 
 import io.groundwork.controller.command.generate.GeneratedFiles;
 import io.groundwork.controller.command.reboot.RebootOrder;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.Operation;
@@ -22,7 +23,6 @@ import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -60,19 +60,11 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     if (away != null) {
       hosts = resume(context, copies, hosts, away);
     }
-    boolean isNewRound = options.again() && !found.isOpenFor(copies.selected());
-    List<Host> due = new ArrayList<>();
-    for (Host host : copies.selected()) {
-      if (isNewRound || !copies.record().isDone(host)) {
-        due.add(host);
-      } else if (found.isDone(host)) {
-        context.note(
-            host.name(),
-            COMPONENT,
-            "left out: it has been reinstalled. After this round, --again begins a new one");
-        context.hostOutcomes().markComplete(host.name());
-      }
+    if (options.choice() == RoundChoice.ABANDON) {
+      new RoundAbandonment(context, options, copies, keys).run(hosts);
+      return;
     }
+    List<Host> due = dueHosts(context, copies, found);
     ChangeReview review = new ChangeReview(context, ChangingCommand.REINSTALL);
     if (!due.isEmpty()) {
       hosts = reinstall(context, review, copies, hosts, due);
@@ -93,6 +85,33 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     if (!options.dryRun()) {
       new LiveCheckRunner(context).reportFailedTasks(hosts);
     }
+  }
+
+  /** Returns the selected hosts that are due, and names those that were done before this run. */
+  private List<Host> dueHosts(RunContext context, RecordCopies copies, ReinstallRecord found) {
+    String round = "round " + found.round().number();
+    if (options.again() && !found.isOpenFor(copies.selected())) {
+      return copies.selected();
+    }
+    if (found.round().abandoned()) {
+      throw context.refuse(
+          null,
+          "no machine was reinstalled",
+          round + " was abandoned",
+          "Begin the next round with --again.");
+    }
+    for (Host host : copies.selected()) {
+      if (!found.isDue(host)) {
+        context.note(
+            host.name(),
+            COMPONENT,
+            "left out: it has been reinstalled in "
+                + round
+                + ". After this round, or after --abandon, --again begins a new one");
+        context.hostOutcomes().markComplete(host.name());
+      }
+    }
+    return copies.selected().stream().filter(copies.record()::isDue).toList();
   }
 
   /** Connects to all other hosts. One that is missing might have the newest record. */
@@ -163,6 +182,9 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
       RecordCopies copies,
       PlanContext hosts,
       List<Host> due) {
+    ReinstallRecord begun =
+        copies.record().begin(due, context.runInputs().inventory().hosts().values());
+    context.note(null, COMPONENT, "this is round " + begun.round().number());
     ReinstallRound round =
         review.require(
             hosts, all -> announce(context, copies, ReinstallRound.of(context, all, due)));
@@ -173,7 +195,7 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     keys.prepare();
     review.confirm(options.consent(), round.costs());
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
-    copies.begin(due);
+    copies.write(begun);
     return new RebootOrder(context, round.preflight().services())
         .inTurns(
             round.names(),

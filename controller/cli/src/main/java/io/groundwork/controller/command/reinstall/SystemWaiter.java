@@ -2,6 +2,7 @@ package io.groundwork.controller.command.reinstall;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.reboot.BootWaiter;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.HostProgress;
 import io.groundwork.controller.engine.review.ReinstallRecord;
@@ -75,7 +76,8 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
     try {
       Session session = connect(waiter, progress);
       context.sessionPool().add(session);
-      Facts facts = session.gatherFacts(List.of(ReinstallRecord.EVIDENCE, ANACONDA));
+      Facts facts =
+          session.gatherFacts(List.of(ReinstallRecord.EVIDENCE, ClusterRecord.EVIDENCE, ANACONDA));
       if (facts.files().containsKey(ANACONDA)) {
         return new NoLogin(
             new SessionException(
@@ -90,7 +92,7 @@ record SystemWaiter(RunContext context, RecordCopies copies, NewHostKeys keys, H
               && !ReinstallRecord.newest(context, Map.of(host.name(), facts))
                   .of(host)
                   .hasNewSystem();
-      return isOld ? new OldSystem() : new NewSystem();
+      return isOld || !progress.mayBeReplaced(facts) ? new OldSystem() : new NewSystem();
     } catch (RejectedPasswordException e) {
       throw context.refuse(BootWaiter.giveUp(e));
     } catch (SessionException e) {

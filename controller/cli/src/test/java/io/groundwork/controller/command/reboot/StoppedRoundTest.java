@@ -8,8 +8,11 @@ import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.session.Connector;
+import io.groundwork.controller.session.SessionException.RejectedPasswordException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,5 +182,25 @@ class StoppedRoundTest extends RebootScenario {
     assertThat(reboot("patch", false)).isZero();
     assertThat(hostsThat("runs patch")).containsExactly("b");
     assertThat(hostsThat("reboots")).containsExactly("b");
+  }
+
+  @Test
+  void aPasswordThatIsRejectedAfterTheBootEndsTheWait() {
+    AtomicInteger rejections = new AtomicInteger();
+    Connector connector =
+        host -> {
+          if (hostsThat("reboots").contains(host.name())) {
+            rejections.incrementAndGet();
+            throw new RejectedPasswordException(host.name(), "login refused", "", "");
+          }
+          return machine(host.name()).node.open();
+        };
+    RebootOptions options = new RebootOptions(null, false, Duration.ofMinutes(20), false, consent);
+    scenario.run(context -> new RebootOperation(options).run(context.withConnector(connector)));
+
+    assertThat(scenario.exit()).isEqualTo(4);
+    assertThat(rejections).hasValue(1);
+    assertThat(reboot(null, false)).isZero();
+    assertThat(hostsThat("reboots")).containsExactly("b", "c", "d", "a");
   }
 }

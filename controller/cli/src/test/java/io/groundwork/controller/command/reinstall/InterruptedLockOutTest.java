@@ -7,6 +7,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.component.security.EncryptedCluster;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
@@ -63,10 +64,11 @@ class InterruptedLockOutTest {
     for (String host : cluster.hosts()) {
       done.put(cluster.host(host).address(), HostProgress.DUE.at(HostProgress.State.DONE));
     }
-    ReinstallRecord record = new ReinstallRecord(1, 9, done, digestOfTheRound);
+    ReinstallRecord record = new ReinstallRecord(9, done, digestOfTheRound);
     Installer unused = (environment, timeout, cancellation) -> Optional.of("it must not run");
     ReinstallOptions options =
-        new ReinstallOptions(unused, Duration.ofMinutes(5), false, null, UserConsent.GIVEN);
+        new ReinstallOptions(
+            unused, Duration.ofMinutes(5), RoundChoice.CONTINUE, null, UserConsent.GIVEN);
     for (FakeSession node : scenario.nodes.values()) {
       node.facts.file(ReinstallRecord.EVIDENCE, record.file().content());
     }

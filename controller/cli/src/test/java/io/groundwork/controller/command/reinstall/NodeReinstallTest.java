@@ -15,6 +15,7 @@ import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.command.reboot.FakeMachine;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
@@ -113,7 +114,8 @@ class NodeReinstallTest {
     scenario.forgetCancellation();
     scenario.run(
         new ReinstallOperation(
-            new ReinstallOptions(program, Duration.ofMinutes(5), false, null, UserConsent.GIVEN),
+            new ReinstallOptions(
+                program, Duration.ofMinutes(5), RoundChoice.CONTINUE, null, UserConsent.GIVEN),
             new NewHostKeys(keys, Map.of(), folder)));
     assertThat(scenario.exit()).as("%s", scenario.events).isEqualTo(exit);
   }

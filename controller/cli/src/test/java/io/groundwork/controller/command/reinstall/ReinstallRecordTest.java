@@ -16,18 +16,30 @@ class ReinstallRecordTest {
   }
 
   @Test
-  void theFirstFormatIsReadAndWrittenUnchanged() throws IOException {
+  void theFirstFormatOpensWholeAsRoundOne() throws IOException {
     ReinstallRecord record = ReinstallRecord.parse(sample());
 
     assertThat(record.hosts().get("10.0.0.12").formerSystem().users().get(0).gid()).isEqualTo(994);
-    assertThat(record.file().content()).isEqualToIgnoringWhitespace(sample());
+    assertThat(record.round()).isEqualTo(new ReinstallRecord.Round(1, List.of(), false));
+    assertThat(record.file().content())
+        .containsIgnoringWhitespaces(
+            sample().substring(sample().indexOf("\"serial\""), sample().lastIndexOf('}')));
+  }
+
+  @Test
+  void theSecondFormatIsReadAndWrittenUnchanged() throws IOException {
+    String text = Files.readString(Path.of("src/test/resources/reinstall-round-2/reinstall-round"));
+    ReinstallRecord record = ReinstallRecord.parse(text);
+
+    assertThat(record.round()).isEqualTo(new ReinstallRecord.Round(3, List.of("10.0.0.14"), false));
+    assertThat(record.file().content()).isEqualToIgnoringWhitespace(text);
   }
 
   @Test
   void aNewerOrDamagedRecordIsNotTakenForNone() throws IOException {
     String text = sample();
-    assertThatThrownBy(() -> ReinstallRecord.parse(text.replace("\"format\": 1", "\"format\": 2")))
-        .hasMessageContaining("it has format 2");
+    assertThatThrownBy(() -> ReinstallRecord.parse(text.replace("\"format\": 1", "\"format\": 3")))
+        .hasMessageContaining("it has format 3");
     for (String damaged :
         List.of("", text.substring(0, 200), text.replace("\"state\": \"DONE\",", ""))) {
       assertThatThrownBy(() -> ReinstallRecord.parse(damaged)).isInstanceOf(IOException.class);

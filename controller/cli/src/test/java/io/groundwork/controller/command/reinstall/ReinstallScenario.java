@@ -12,6 +12,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.User;
 import io.groundwork.controller.command.reboot.FakeMachine;
+import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.Operation;
@@ -159,7 +160,15 @@ abstract class ReinstallScenario implements HostKeys {
     return run(null);
   }
 
+  int abandon() {
+    return run(null, RoundChoice.ABANDON);
+  }
+
   private int run(@Nullable Installer installer) {
+    return run(installer, again ? RoundChoice.AGAIN : RoundChoice.CONTINUE);
+  }
+
+  private int run(@Nullable Installer installer, RoundChoice choice) {
     scenario.exit = new ExitCodes(installer == null ? ExitCodes.WOULD_CHANGE : ExitCodes.FAILED);
     scenario.events.clear();
     scenario.forgetCancellation();
@@ -168,7 +177,7 @@ abstract class ReinstallScenario implements HostKeys {
             new ReinstallOptions(
                 installer,
                 Duration.ofMinutes(5),
-                again,
+                choice,
                 installer == null ? folder.toString() : null,
                 consent),
             new NewHostKeys(this, given, folder.resolve(operator)));

@@ -297,7 +297,7 @@ class RetiredCredentialsTest {
     assertThat(cluster.refusals())
         .singleElement()
         .asString()
-        .contains("users.ann.password")
+        .contains("install --reinstate ann")
         .doesNotContain("hunter22");
     assertThat(cluster.kafka).containsEntry("ann", "swordfish");
     assertThat(install(ANN + "/password", "swordfish")).isEmpty();
@@ -444,7 +444,7 @@ class RetiredCredentialsTest {
   @ValueSource(
       strings = {
         "",
-        "format=2\ngeneration=1 renewal=1 base=1\nend",
+        "format=3\ngeneration=1 renewal=1 base=1\nend",
         "format=1\ngeneration=1 renewal=1 base=1\naccount=0 1 password ann",
         "format=1\ngeneration=1 renewal=9999999999 base=1\nend"
       })

@@ -7,12 +7,13 @@ import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Asks every {@link RecordKeeper} about a plan, whatever the run selects. */
-record ComponentRecords(RunContext context) {
+public record ComponentRecords(RunContext context) {
 
   private Stream<RecordKeeper> keepers() {
     return context.runInputs().components().values().stream()
@@ -35,6 +36,25 @@ record ComponentRecords(RunContext context) {
             each ->
                 each.checkPlan(plan.planContext(), planned(plan), context.sessionPool(), findings));
     return findings.all();
+  }
+
+  /** Reports what the plan puts on record, and returns the same sentences for the question. */
+  public List<String> announce(ClusterPlan plan) {
+    List<String> sentences = new ArrayList<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (name, component) -> {
+              if (component instanceof RecordKeeper keeper) {
+                for (String each :
+                    keeper.consequences(plan.planContext(), planned(plan), context.sessionPool())) {
+                  context.note(null, name, each);
+                  sentences.add(each);
+                }
+              }
+            });
+    return sentences;
   }
 
   /** Returns each record for the hosts on which the plan changes it. */

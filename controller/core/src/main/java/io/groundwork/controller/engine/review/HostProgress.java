@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -72,12 +73,16 @@ public record HostProgress(
 
   /**
    * Checks whether the host may have lost its old system, and is not back. A program that has
-   * failed may still have set the installation off.
+   * failed may still have set the installation off. But a system that has the cluster's record,
+   * whatever its machine id, is the old one or was rebuilt since.
    *
    * @param facts the host's; null if it does not answer
    */
   public boolean mayBeReplaced(@Nullable Facts facts) {
     return former != null
-        && (state == State.INSTALLING || hasNewSystem() || facts == null || !former.matches(facts));
+        && (state == State.INSTALLING
+            || hasNewSystem()
+            || facts == null
+            || (!former.matches(facts) && ClusterRecord.of(facts) == null));
   }
 }

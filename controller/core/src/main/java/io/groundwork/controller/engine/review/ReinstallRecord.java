@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.query.ReinstallQuery;
@@ -12,7 +13,10 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.HostProgress.State;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +28,39 @@ import org.jspecify.annotations.Nullable;
  * @param serial the copy with the highest one counts
  * @param hosts by address, which outlasts a new name
  * @param lockOut the digest of the inventory while only the lock-out of old keys is left; else null
+ * @param round the last one that has begun
  */
 public record ReinstallRecord(
-    int format, long serial, Map<String, HostProgress> hosts, @Nullable String lockOut) {
+    int format,
+    long serial,
+    Map<String, HostProgress> hosts,
+    @Nullable String lockOut,
+    Round round) {
   public static final String EVIDENCE = ReinstallQuery.RECORD + "#";
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
+  private static final Round FIRST = new Round(1, List.of(), false);
   private static final String HEADER =
       "# Written by Groundwork: how far 'groundwork reinstall' has got on all hosts.\n";
 
+  /**
+   * A pass through all hosts, which may take several commands with --limit.
+   *
+   * @param number from 1 on; 0 before the first round
+   * @param pending the addresses of the hosts that no command has selected in this round. Their
+   *     progress is that of an earlier one
+   */
+  public record Round(int number, List<String> pending, boolean abandoned) {}
+
+  /** Creates the record of a first round. */
+  public ReinstallRecord(long serial, Map<String, HostProgress> hosts, @Nullable String lockOut) {
+    this(FORMAT, serial, hosts, lockOut, FIRST);
+  }
+
   /** Returns the newest copy in the facts. Ends the run if one cannot be read. */
   public static ReinstallRecord newest(RunContext context, Map<String, Facts> facts) {
-    ReinstallRecord newest = new ReinstallRecord(FORMAT, 0, Map.of(), null);
+    ReinstallRecord newest =
+        new ReinstallRecord(FORMAT, 0, Map.of(), null, new Round(0, List.of(), false));
     for (Map.Entry<String, Facts> each : facts.entrySet()) {
       Facts.FileFact file = each.getValue().files().get(EVIDENCE);
       try {
@@ -61,8 +86,11 @@ public record ReinstallRecord(
   public static ReinstallRecord parse(String text) throws IOException {
     JsonNode tree = Mapper.JSON.readTree(text.substring(text.indexOf('\n') + 1));
     StoredFormat format = StoredFormat.parse(tree.path("format").asText());
-    if (format.isNewer()) {
-      throw new IOException(format.refusal());
+    if (format.number() > FORMAT) {
+      throw new IOException(format.refusal(FORMAT));
+    }
+    if (format.number() == 1 && tree instanceof ObjectNode fields) {
+      fields.put("format", FORMAT).set("round", Mapper.JSON.valueToTree(FIRST));
     }
     return Mapper.JSON.treeToValue(tree, ReinstallRecord.class);
   }
@@ -76,24 +104,82 @@ public record ReinstallRecord(
     return hosts.getOrDefault(host.address(), HostProgress.DUE);
   }
 
+  /** Checks whether the host's last reinstall is complete, in whichever round. */
   public boolean isDone(Host host) {
     return of(host).state() == State.DONE;
   }
 
-  /** Checks whether a round has begun for one of these hosts, and has not ended. */
+  /** Checks whether the present round has yet to reinstall the host. */
+  public boolean isDue(Host host) {
+    return !isDone(host) || isPending(host);
+  }
+
+  private boolean isPending(Host host) {
+    return round.pending.contains(host.address());
+  }
+
+  private boolean isUnfinished(Host host) {
+    return hosts.containsKey(host.address()) && !isDone(host);
+  }
+
+  /**
+   * Checks whether the round still expects the host. One that was added later is not a part of it.
+   */
+  public boolean awaits(Host host) {
+    return isPending(host) || isUnfinished(host);
+  }
+
+  /**
+   * Checks whether --again for these hosts continues the round. The first round began without that
+   * option, so there it continues only what was interrupted.
+   */
   public boolean isOpenFor(Collection<Host> selected) {
     return lockOut != null
-        || selected.stream().anyMatch(host -> hosts.containsKey(host.address()) && !isDone(host));
+        || selected.stream().anyMatch(round.number > 1 ? this::awaits : this::isUnfinished);
+  }
+
+  /**
+   * Returns the record once these hosts are due. What is known of an unfinished one stays. A host's
+   * second reinstall begins the next round, unless others of its roles still wait for their first:
+   * those that are done must not become due again.
+   */
+  public ReinstallRecord begin(List<Host> due, Collection<Host> all) {
+    List<String> roles = due.stream().flatMap(host -> host.roles().stream()).toList();
+    List<Host> others = all.stream().filter(host -> !due.contains(host)).toList();
+    boolean isUnderWay =
+        others.stream()
+            .anyMatch(host -> awaits(host) && !Collections.disjoint(host.roles(), roles));
+    boolean isNext =
+        round.number == 0
+            || round.abandoned
+            || (!isUnderWay && !due.stream().allMatch(this::isDue));
+    List<String> pending =
+        new ArrayList<>(isNext ? others.stream().map(Host::address).toList() : round.pending);
+    Map<String, HostProgress> next = new TreeMap<>(hosts);
+    for (Host host : due) {
+      pending.remove(host.address());
+      next.put(host.address(), isDone(host) ? HostProgress.DUE : of(host));
+    }
+    return new ReinstallRecord(
+        FORMAT, serial + 1, next, null, new Round(round.number + (isNext ? 1 : 0), pending, false));
+  }
+
+  /** Returns the record in which no host waits for a new system. */
+  public ReinstallRecord abandon() {
+    Map<String, HostProgress> done = new TreeMap<>(hosts);
+    done.values().removeIf(each -> each.state() != State.DONE);
+    return new ReinstallRecord(
+        FORMAT, serial + 1, done, null, new Round(round.number, List.of(), true));
   }
 
   public ReinstallRecord with(Host host, HostProgress progress) {
     Map<String, HostProgress> all = new TreeMap<>(hosts);
     all.put(host.address(), progress);
-    return new ReinstallRecord(FORMAT, serial + 1, all, null);
+    return new ReinstallRecord(FORMAT, serial + 1, all, null, round);
   }
 
   public ReinstallRecord withLockOut(@Nullable String digest) {
-    return new ReinstallRecord(FORMAT, serial + 1, hosts, digest);
+    return new ReinstallRecord(FORMAT, serial + 1, hosts, digest, round);
   }
 
   /** Starts Jackson only where there is a record, because that is slow. */

@@ -203,7 +203,8 @@ final class CredentialChange {
             0,
             numbers,
             used,
-            retired));
+            retired,
+            installed.reinstatements()));
   }
 
   private static String kind(String secret) {
@@ -249,7 +250,10 @@ final class CredentialChange {
                       || !installed.accounts().containsKey(prefix + name))
           .forEach(gone::add);
     }
-    gone.forEach(name -> numbers.put(prefix + name, installed.account(prefix + name).deleted()));
+    for (String name : gone) {
+      AccountRenewal deleted = installed.account(prefix + name).deleted();
+      numbers.put(prefix + name, login == Login.PASSWORD ? deleted : deleted.withoutFormer());
+    }
     return numbers;
   }
 
@@ -279,7 +283,7 @@ final class CredentialChange {
     Credentials.users(inventory)
         .forEach(
             (name, user) -> {
-              AccountRenewal own = credentials.numbers(name, user);
+              AccountRenewal own = credentials.numbers(name, user).withoutFormer();
               if (Credentials.isComputed(user)
                   && !own.equals(new AccountRenewal(0, user.renewal()))) {
                 numbers.put(CredentialRecord.key(user.login(), name), own);

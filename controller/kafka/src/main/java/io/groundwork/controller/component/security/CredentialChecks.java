@@ -103,7 +103,13 @@ final class CredentialChecks {
       warn(
           "the user " + name + " gets another " + kind + " than the earlier user of that name",
           "a " + kind + " that was locked out stays out",
-          "After install, give its clients new files: groundwork client " + name);
+          (account.login() == Login.PASSWORD
+                  ? "To keep the earlier one, run install with --reinstate "
+                      + name
+                      + ". Otherwise, after"
+                  : "After")
+              + " install, give its clients new files: groundwork client "
+              + name);
     }
   }
 
@@ -111,18 +117,6 @@ final class CredentialChecks {
   void checkPlan(CredentialChange change) {
     Set<String> keys = change.keys();
     checkFolder(keys);
-    Set<String> set = change.set();
-    change
-        .givenPasswords()
-        .forEach(
-            (name, fingerprint) -> {
-              if (set.contains(name) && installed.retired().contains(fingerprint)) {
-                refuse(
-                    "the user " + name + " would get a password again that was retired",
-                    "an old copy of it would be valid",
-                    "Give security.users." + name + ".password its present value, or a new one.");
-              }
-            });
     checkUnrecorded(change);
     checkScope(change, keys);
     if (change.setsPasswords() && credentials.renewal() > installed.renewal()) {

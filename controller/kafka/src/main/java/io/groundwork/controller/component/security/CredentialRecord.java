@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record, on every host, of the passwords and keys that the cluster has and had. All its values
@@ -31,6 +33,8 @@ import java.util.stream.Stream;
  * @param accounts by {@link #key}
  * @param used the secrets in use that are not computed, each as its kind and a fingerprint
  * @param retired those that were in use
+ * @param reinstatements how often a given password was reinstated. A record that knows fewer of
+ *     them cannot retire it
  */
 record CredentialRecord(
     int generation,
@@ -38,7 +42,8 @@ record CredentialRecord(
     int base,
     Map<String, AccountRenewal> accounts,
     Set<String> used,
-    Set<String> retired) {
+    Set<String> retired,
+    Map<String, Integer> reinstatements) {
 
   static final String PATH = "/var/lib/groundwork/credentials";
 
@@ -48,7 +53,12 @@ record CredentialRecord(
   static final CredentialRecord NONE = ofAccounts(Map.of());
 
   private static final Function<PlanContext, CredentialRecord> READ = CredentialRecord::read;
-  private static final String FORMAT = "format=1";
+  private static final String FORMAT_1 = "format=1";
+
+  /**
+   * Adds what reinstates a password. It is written only where needed, since 1.3.0 cannot read it.
+   */
+  private static final String FORMAT_2 = "format=2";
 
   /** Shows that the file was read to its end. */
   private static final String END = "end";
@@ -57,9 +67,22 @@ record CredentialRecord(
   private static final Pattern NUMBERS =
       Pattern.compile("generation=" + NUMBER + " renewal=" + NUMBER + " base=" + NUMBER);
   private static final Pattern ACCOUNT =
-      Pattern.compile("account=" + NUMBER + " " + NUMBER + " (.+)");
+      Pattern.compile(
+          "account=%1$s %1$s(?: reinstated=%1$s,%1$s)?(?: former=%1$s,%1$s)? (.+)"
+              .formatted(NUMBER));
+  private static final Pattern REINSTATED = Pattern.compile("reinstated=" + NUMBER + " (.+)");
   private static final String USED = "used=";
   private static final String RETIRED = "retired=";
+
+  CredentialRecord(
+      int generation,
+      int renewal,
+      int base,
+      Map<String, AccountRenewal> accounts,
+      Set<String> used,
+      Set<String> retired) {
+    this(generation, renewal, base, accounts, used, retired, Map.of());
+  }
 
   static CredentialRecord ofAccounts(Map<String, AccountRenewal> accounts) {
     return new CredentialRecord(0, 0, 0, accounts, Set.of(), Set.of());
@@ -132,19 +155,27 @@ record CredentialRecord(
     List<String> lines = text.lines().filter(line -> !line.startsWith("#")).toList();
     Matcher numbers = NUMBERS.matcher(lines.size() < 3 ? "" : lines.get(1));
     if (!numbers.matches()
-        || !lines.get(0).equals(FORMAT)
+        || !List.of(FORMAT_1, FORMAT_2).contains(lines.get(0))
         || !lines.get(lines.size() - 1).equals(END)) {
       throw unreadable(place);
     }
     Map<String, AccountRenewal> accounts = new TreeMap<>();
     Set<String> used = new TreeSet<>();
     Set<String> retired = new TreeSet<>();
+    Map<String, Integer> reinstatements = new TreeMap<>();
     for (String line : lines.subList(2, lines.size() - 1)) {
       Matcher account = ACCOUNT.matcher(line);
+      Matcher reinstated = REINSTATED.matcher(line);
       if (account.matches()) {
         accounts.put(
-            account.group(3),
-            new AccountRenewal(number(account, 1, place), number(account, 2, place)));
+            account.group(7),
+            new AccountRenewal(
+                number(account, 1, place),
+                number(account, 2, place),
+                earlier(account, 3, place),
+                earlier(account, 5, place)));
+      } else if (reinstated.matches()) {
+        reinstatements.put(reinstated.group(2), number(reinstated, 1, place));
       } else if (line.startsWith(USED)) {
         used.add(line.substring(USED.length()));
       } else if (line.startsWith(RETIRED)) {
@@ -159,7 +190,14 @@ record CredentialRecord(
         number(numbers, 3, place),
         accounts,
         used,
-        retired);
+        retired,
+        reinstatements);
+  }
+
+  private static @Nullable AccountRenewal earlier(Matcher line, int group, String place) {
+    return line.group(group) == null
+        ? null
+        : new AccountRenewal(number(line, group, place), number(line, group + 1, place));
   }
 
   private static int number(Matcher line, int group, String place) {
@@ -185,8 +223,14 @@ record CredentialRecord(
   CredentialRecord and(CredentialRecord other) {
     Map<String, AccountRenewal> allAccounts = new TreeMap<>(accounts);
     other.accounts.forEach((key, each) -> allAccounts.merge(key, each, AccountRenewal::orLater));
-    Set<String> allRetired = new TreeSet<>(retired);
-    allRetired.addAll(other.retired);
+    Map<String, Integer> counts = new TreeMap<>(reinstatements);
+    other.reinstatements.forEach((secret, count) -> counts.merge(secret, count, Math::max));
+    Set<String> allRetired = new TreeSet<>();
+    for (CredentialRecord each : List.of(this, other)) {
+      each.retired.stream()
+          .filter(secret -> Objects.equals(each.reinstatements.get(secret), counts.get(secret)))
+          .forEach(allRetired::add);
+    }
     Set<String> allUsed = new TreeSet<>(used);
     allUsed.addAll(other.used);
     allUsed.removeAll(allRetired);
@@ -196,22 +240,58 @@ record CredentialRecord(
         base == 0 || other.base == 0 ? base + other.base : Math.min(base, other.base),
         allAccounts,
         allUsed,
-        allRetired);
+        allRetired,
+        counts);
+  }
+
+  /** Returns the record in which a given password is no longer retired. */
+  CredentialRecord reinstate(String secret) {
+    return retired.contains(secret)
+        ? and(
+            new CredentialRecord(
+                0,
+                0,
+                0,
+                Map.of(),
+                Set.of(secret),
+                Set.of(),
+                Map.of(secret, reinstatements.getOrDefault(secret, 0) + 1)))
+        : this;
   }
 
   /** Returns the file with this record. */
   File file() {
     List<String> lines = new ArrayList<>();
     lines.add("# Written by Groundwork: which passwords and keys are retired. It holds no secret.");
-    lines.add(FORMAT);
+    boolean fitsFormat1 =
+        reinstatements.isEmpty()
+            && accounts.values().stream().allMatch(each -> history(each).isEmpty());
+    lines.add(fitsFormat1 ? FORMAT_1 : FORMAT_2);
     lines.add("generation=" + generation + " renewal=" + renewal + " base=" + base);
     new TreeMap<>(accounts)
         .forEach(
             (key, each) ->
-                lines.add("account=" + each.deletions() + " " + each.renewal() + " " + key));
+                lines.add(
+                    "account="
+                        + each.deletions()
+                        + " "
+                        + each.renewal()
+                        + history(each)
+                        + " "
+                        + key));
     new TreeSet<>(used).forEach(each -> lines.add(USED + each));
     new TreeSet<>(retired).forEach(each -> lines.add(RETIRED + each));
+    new TreeMap<>(reinstatements)
+        .forEach((secret, count) -> lines.add("reinstated=" + count + " " + secret));
     lines.add(END);
     return new File(PATH, String.join("\n", lines) + "\n", "root", "root", "0600", false);
+  }
+
+  private static String history(AccountRenewal account) {
+    return field("reinstated", account.reinstated()) + field("former", account.former());
+  }
+
+  private static String field(String name, @Nullable AccountRenewal numbers) {
+    return numbers == null ? "" : " " + name + "=" + numbers.deletions() + "," + numbers.renewal();
   }
 }

@@ -68,7 +68,8 @@ public final class Credentials {
         record = record.and(AcceptedUsers.listedIn(accepted.content()));
       }
     }
-    return new Credentials(planContext.inventory(), record);
+    return new Credentials(
+        planContext.inventory(), Reinstatement.apply(planContext.inventory(), record));
   }
 
   /** Returns the renewal of each service that was started with an account. */
@@ -135,9 +136,11 @@ public final class Credentials {
 
   /** Returns the numbers of an account with a computed password, or with a certificate. */
   AccountRenewal numbers(String name, UserSettings account) {
-    return installed
-        .account(CredentialRecord.key(account.login(), name))
-        .atLeast(isOfComponent(name) ? renewal : account.renewal());
+    AccountRenewal numbers =
+        installed
+            .account(CredentialRecord.key(account.login(), name))
+            .atLeast(isOfComponent(name) ? renewal : account.renewal());
+    return account.login() == Login.PASSWORD && isUser(name) ? numbers : numbers.withoutFormer();
   }
 
   /** Checks whether this is the account of a service itself, which has no renewal of its own. */

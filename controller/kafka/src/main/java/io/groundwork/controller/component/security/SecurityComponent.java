@@ -186,12 +186,23 @@ public final class SecurityComponent implements Component, RecordKeeper {
   @Override
   public void checkPlan(
       PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries, Findings findings) {
+    Reinstatement.validate(planContext.inventory());
     if (SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
       CredentialChange change = new CredentialChange(planContext, plan, nodeQueries);
       new CredentialChecks(planContext, findings).checkPlan(change);
+      new Reinstatement(planContext, findings).check(change);
       CompanyUsers.check(planContext, plan, change).ifPresent(findings::add);
       PendingUsers.warnOfStillValid(planContext, change).ifPresent(findings::add);
     }
+  }
+
+  @Override
+  public List<String> consequences(
+      PlanContext planContext, List<Planned> plan, NodeQueries nodeQueries) {
+    return SecuritySettings.wanted(planContext.inventory()).isEncrypted()
+        ? new RetiredByPlan(planContext, new CredentialChange(planContext, plan, nodeQueries))
+            .sentences()
+        : List.of();
   }
 
   /** Also notes in the authority's folder what {@code client} must know of the record. */

@@ -64,6 +64,12 @@ final class RenewedCluster implements NodeQueries {
   /** Whether an install ends once it has written the record. */
   boolean isKilled;
 
+  /** The users that --reinstate names. */
+  Set<String> reinstated = Set.of();
+
+  /** What the last install has put into its question. */
+  String question = "";
+
   private final Path folder;
   private final SecurityComponent security = new SecurityComponent();
 
@@ -89,7 +95,7 @@ final class RenewedCluster implements NodeQueries {
   /** Installs a part, unless that is refused. */
   List<Finding> install(Predicate<Planned> scope) {
     List<Planned> plan = plan().stream().filter(scope).toList();
-    PlanContext planContext = hosts.planContext();
+    PlanContext planContext = planContext();
     Findings findings = new Findings();
     security.preflight(planContext, findings);
     security.checkPlan(planContext, plan, this, findings);
@@ -98,6 +104,7 @@ final class RenewedCluster implements NodeQueries {
             .filter(each -> Set.of("retired-credentials", "renewal-scope").contains(each.check()))
             .toList();
     recorded.clear();
+    question = String.join(" ", security.consequences(planContext, plan, this));
     if (own.stream().noneMatch(each -> each.level() == Level.ERROR)) {
       security
           .records(planContext, plan, this)
@@ -129,8 +136,14 @@ final class RenewedCluster implements NodeQueries {
     hosts.facts("node1").wipe(CredentialRecord.PATH);
   }
 
+  private PlanContext planContext() {
+    PlanContext all = hosts.planContext();
+    return new PlanContext(
+        all.inventory().reinstating(reinstated), all.facts(), all.archives(), all.unreachable());
+  }
+
   private List<Planned> plan() {
-    PlanContext planContext = hosts.planContext();
+    PlanContext planContext = planContext();
     List<Planned> plan = new ArrayList<>();
     for (String component : List.of("kafka", "kafka-connect")) {
       List<Phase> all = PlanContextBuilder.component(component).phases(planContext);
@@ -148,7 +161,12 @@ final class RenewedCluster implements NodeQueries {
 
   private Drift drift(Resource resource) {
     Drift.Collector drift = new Drift.Collector();
-    if (resource instanceof KafkaAccounts accounts) {
+    if (resource instanceof KafkaAccounts accounts && isStopped) {
+      accounts
+          .passwords()
+          .keySet()
+          .forEach(name -> drift.compare("user " + name, KafkaAccounts.UNANSWERED, "granted"));
+    } else if (resource instanceof KafkaAccounts accounts) {
       Map<String, String> present = accounts(accounts.passwords());
       accounts
           .passwords()
