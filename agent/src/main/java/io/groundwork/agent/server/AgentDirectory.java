@@ -1,5 +1,6 @@
 package io.groundwork.agent.server;
 
+import io.groundwork.agent.query.handler.MemoryUploads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -29,6 +30,7 @@ public record AgentDirectory(Path path, String probeDigest) {
 
   /** Returns whether the probe's program is there. */
   public boolean hasProbe() {
-    return !probeDigest.isEmpty() && Files.isRegularFile(probe().resolve("groundwork-probe.jar"));
+    return !probeDigest.isEmpty()
+        && Files.isRegularFile(MemoryUploads.locate(probe()).resolve("groundwork-probe.jar"));
   }
 }

@@ -50,7 +50,8 @@ final class DecompressingProbes implements AutoCloseable {
       List<String> codecs = codecs(Path.of(libraries));
       if (unpacked == null) {
         // The codecs unpack their native libraries, and /tmp may not allow programs.
-        unpacked = Files.createTempDirectory(directory, "codecs").toAbsolutePath();
+        unpacked =
+            Files.createTempDirectory(MemoryUploads.locate(directory), "codecs").toAbsolutePath();
       }
       probe = new ProbeProcess(directory, List.of("-Djava.io.tmpdir=" + unpacked), codecs);
       byLibraries.put(libraries, probe);

@@ -69,7 +69,9 @@ final class ProbeProcess implements AutoCloseable {
     }
     ProbeConnection open = connection;
     if (open == null || !open.alive()) {
-      open = new ProbeConnection(ProbeCommand.start(directory, options, libraries));
+      open =
+          new ProbeConnection(
+              ProbeCommand.start(MemoryUploads.locate(directory), options, libraries));
       connection = open;
     }
     return open;

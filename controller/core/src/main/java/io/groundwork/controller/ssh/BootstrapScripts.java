@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.query.handler.MemoryUploads;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import io.groundwork.controller.runtime.BundlePacker;
 import java.util.ArrayList;
@@ -41,6 +42,18 @@ final class BootstrapScripts {
   /** The libraries that JDKs need besides glibc. */
   private static final String LIBRARIES = "libz.so.1 libstdc++.so.6 libgcc_s.so.1";
 
+  // An installed host must stay usable while its disk is read-only or full, also for a version of
+  // Groundwork that it has not seen yet. That goes into a tmpfs of its own: /run is small, and
+  // often noexec.
+  private static final String NO_ROOM =
+      """
+      r=@MEMORY;
+      noroom() { [ -d /var/lib/groundwork/started ] && [ -d "$1" ] || return 1; [ -w "$1" ] || return 0;
+        df -Pi "$1" 2>/dev/null | grep -q " 100% " ||
+        df -Pk "$1" 2>/dev/null | tail -n 1 | (read -r x x x k x; [ "$k" -lt 262144 ] 2>/dev/null); };
+      """
+          .replace("@MEMORY", MemoryUploads.PATH);
+
   // $1 agent digest, $2 probe digest, $3 tty or notty.
   // Java encodes file names and arguments by the locale, and CentOS 7 has no C.UTF-8. Below /opt,
   // nothing is started that another user could have put there.
@@ -56,6 +69,7 @@ final class BootstrapScripts {
         b=@EXEC_HOME; a=$b/agent/$1; noexec "$a" && x=yes;
         for o in /opt "$b"; do if [ -e "$o" ]; then [ -O "$o" ] || own=no; fi; done;
       fi;
+      room=yes; if [ -f "$a/bin/java" ]; then :; elif noroom "$b"; then room=no; a=$r/agent/$1; fi;
       if [ "$own" = yes ] && [ -x "$a/bin/java" ] && cd "$a"; then
         u=C.UTF-8;
         if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then :; else
@@ -68,6 +82,7 @@ final class BootstrapScripts {
       fi;
       has() { if command -v "$1" >/dev/null 2>&1; then echo yes; else echo no; fi; };
       near "$b"; f=$(df -Pk "$d" 2>/dev/null | tail -n 1 | (read -r x x x k x; echo "$k"));
+      if [ "$room" = no ]; then d=/run; f=; fi;
       l=$(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | head -n 1);
       c=$(ldconfig -p 2>/dev/null | grep -E "[(]libc6,[^)]*64" | sed "s/.* => //";
         ls -d /lib64/lib* /usr/lib64/lib* 2>/dev/null);
@@ -91,6 +106,11 @@ final class BootstrapScripts {
       PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH; LC_ALL=C; export LC_ALL; umask 077;
       b=$6; s=$b/staging/deliver.$$; h=/var/lib/groundwork;
       fail() { echo "GROUNDWORK-FAILED $*"; exit 1; };
+      if noroom "$b"; then
+        b=$r; h=$r; s=$b/staging/deliver.$$;
+        grep -qs " $r " /proc/mounts || { mkdir -p "$r" && mount -t tmpfs -o mode=0700,size=512m groundwork "$r"; } ||
+          fail "the disk is full or read-only, and $r cannot be mounted";
+      elif [ -d "$r" ]; then umount "$r" 2>/dev/null && rmdir "$r"; fi;
       (umask 022; mkdir -p "${b%/*}") && mkdir -p "$b/staging" "$b/$1" "$h/probe" || exit 1;
       chown 0:0 "$b" "$h" && chmod 0700 "$b" "$h" || exit 1;
       for o in "$b"/staging/deliver.*; do
@@ -119,12 +139,12 @@ final class BootstrapScripts {
   private BootstrapScripts() {}
 
   static List<String> start(String agentDigest, String probeDigest, boolean terminal) {
-    return sh(START, agentDigest, probeDigest, terminal ? "tty" : "notty");
+    return sh(NO_ROOM + START, agentDigest, probeDigest, terminal ? "tty" : "notty");
   }
 
   static List<String> deliver(Bundle bundle, String home, boolean terminal) {
     return sh(
-        BundlePacker.UNPACK + DELIVER,
+        BundlePacker.UNPACK + NO_ROOM + DELIVER,
         bundle.kind(),
         bundle.digest(),
         Long.toString(bundle.size()),
