@@ -13,6 +13,14 @@ groups:
           summary: "{{ $labels.job }} on {{ $labels.host }} does not answer"
           action: "Run 'groundwork status'"
           runbook: docs/runbook-broker.md
+      - alert: ServiceRestarted
+        # systemd restarts a crashed service before EndpointDown fires. A planned restart looks the same.
+        expr: 'changes(process_start_time_seconds{${c},job=~"kafka.*|zookeeper"}[15m]) > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} has restarted"
+          action: "Unless that was planned, run 'groundwork status', which names the cause of a crash"
+          runbook: docs/runbook-broker.md
       - alert: KafkaPartitionsOffline
         expr: 'max by (cluster) (kafka_kafkacontroller_offlinepartitionscount{${c}}) > 0'
         for: 30s
@@ -52,6 +60,13 @@ groups:
           summary: "{{ $labels.host }} has lost {{ $value }} log directories"
           action: "Check the disk and the broker's log"
           runbook: docs/runbook-disk.md
+      - alert: KafkaTransactionHangs
+        expr: 'kafka_replicamanager_partitionswithlatetransactionscount{${c}} > 0'
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.host }} have a transaction that has outlasted every timeout: consumers with read_committed wait"
+          action: "Run kafka-transactions.sh find-hanging, then abort"
       - alert: KafkaOverloaded
         expr: 'kafka_request_handlers_idle_ratio{${c}} < 0.2'
         for: 10m

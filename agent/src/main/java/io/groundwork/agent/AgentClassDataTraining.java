@@ -1,6 +1,7 @@
 package io.groundwork.agent;
 
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.server.Server;
@@ -74,7 +75,12 @@ final class AgentClassDataTraining {
             List.of("/etc/hostname", "/etc/hosts#", "/nonexistent/groundwork")));
     to.send(3, new Request.Lock("training"));
     to.send(4, observeAll());
-    to.send(5, new Request.Query(new NodeQuery.Connect("127.0.0.1", 1, 500)));
+    to.send(
+        5,
+        new Request.Query(
+            new PortResults.Query(
+                List.of(new PortResults.Target("127.0.0.1", 1, PortResults.Protocol.FRAMES)),
+                250)));
     to.send(6, new Request.Query(new NodeQuery.Srvr("127.0.0.1", 1, false, 500)));
     to.send(7, new Request.Query(new NodeQuery.ZkTree("127.0.0.1:1", List.of("/"), 0, 500)));
     to.send(8, new Request.Apply(List.of()));

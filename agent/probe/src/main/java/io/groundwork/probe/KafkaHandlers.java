@@ -7,6 +7,7 @@ import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.probe.client.AdminBootstrap;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaAdmins;
@@ -218,7 +219,7 @@ final class KafkaHandlers {
   /** Uses a client of its own: the shared one would give up on a large request, and repeat it. */
   private static Answer.Text change(TopicQuery.Change query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    Admin own = Admin.create(KafkaClientProperties.admin(query.brokers(), deadline));
+    Admin own = AdminBootstrap.admin(KafkaClientProperties.admin(query.brokers(), deadline));
     try {
       return new TopicChanges(own, deadline).apply(query.changes());
     } finally {

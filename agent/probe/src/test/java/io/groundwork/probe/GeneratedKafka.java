@@ -33,6 +33,7 @@ import org.apache.kafka.clients.admin.DescribeTopicsResult;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsResult;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsResult;
@@ -48,6 +49,7 @@ import org.apache.kafka.clients.admin.internals.CoordinatorKey;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -86,6 +88,9 @@ public final class GeneratedKafka {
 
   /** The largest number of partitions in one request for their offsets. */
   public int largestOffsetRequest;
+
+  /** Where an open transaction begins in every partition. */
+  public long lastStable = END;
 
   private final int topics;
   private final int partitions;
@@ -149,7 +154,12 @@ public final class GeneratedKafka {
           FakeAdmin.create(
               DescribeLogDirsResult.class,
               each(arguments[0], id -> done(directories((Integer) id))));
-      case "listOffsets" -> listOffsets((Map<?, ?>) arguments[0]);
+      case "listOffsets" ->
+          listOffsets(
+              (Map<?, ?>) arguments[0],
+              ((ListOffsetsOptions) arguments[1]).isolationLevel() == IsolationLevel.READ_COMMITTED
+                  ? lastStable
+                  : END);
       case "listGroups" -> FakeAdmin.create(ListGroupsResult.class, done(groupListings()));
       case "listConsumerGroupOffsets" -> committed((Map<?, ?>) arguments[0]);
       case "listShareGroupOffsets" ->
@@ -228,14 +238,14 @@ public final class GeneratedKafka {
   }
 
   /** Kafka's client would wait for a partition without a leader. */
-  private Object listOffsets(Map<?, ?> wanted) {
+  private Object listOffsets(Map<?, ?> wanted, long end) {
     largestOffsetRequest = Math.max(largestOffsetRequest, wanted.size());
     return FakeAdmin.create(
         ListOffsetsResult.class,
         each(
             wanted.keySet(),
             partition -> {
-              long offset = wanted.get(partition) instanceof OffsetSpec.EarliestSpec ? START : END;
+              long offset = wanted.get(partition) instanceof OffsetSpec.EarliestSpec ? START : end;
               return withoutLeader.contains((TopicPartition) partition)
                   ? new KafkaFutureImpl<>()
                   : done(new ListOffsetsResultInfo(offset, 1, Optional.empty()));

@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TemporaryListeners implements AutoCloseable {
   private static final int BACKLOG = 200;
+
+  /** Room for what a test of large packets sends, whatever the default of the kernel is. */
+  private static final int RECEIVED_BYTES = 1 << 17;
+
   private final List<ServerSocket> open = new ArrayList<>();
   private long generation;
 
@@ -48,6 +52,7 @@ public final class TemporaryListeners implements AutoCloseable {
     try {
       ServerSocket listener = new ServerSocket();
       try {
+        listener.setReceiveBufferSize(RECEIVED_BYTES);
         // Connections need not be accepted: they wait in the backlog, and end when the listener
         // closes.
         listener.bind(socket(portEndpoint, InetAddress.getByName(portEndpoint.address())), BACKLOG);

@@ -178,14 +178,24 @@ final class LastStartJournal {
     }
   }
 
-  /** Reads the time of a line. Before version 255, systemd writes the offset without a colon. */
   private boolean readTime(String text) {
+    Instant read = time(text);
+    time = read == null ? time : read;
+    return read != null;
+  }
+
+  /** Reads the time of a line. Before version 255, systemd writes the offset without a colon. */
+  static @Nullable Instant time(String text) {
     try {
-      time = OffsetDateTime.parse(text.replaceFirst("([-+]\\d\\d)(\\d\\d)$", "$1:$2")).toInstant();
-      return true;
+      return OffsetDateTime.parse(text.replaceFirst("([-+]\\d\\d)(\\d\\d)$", "$1:$2")).toInstant();
     } catch (DateTimeParseException e) {
-      return false; // a further line of a message, or a line of a log file
+      return null; // a further line of a message, or a line of a log file
     }
+  }
+
+  /** Checks whether systemd says that it starts the unit again by itself. */
+  static boolean isRestart(String line) {
+    return line.contains("Scheduled restart job") || line.contains("scheduling restart");
   }
 
   private static boolean isEnd(Line line) {
@@ -202,7 +212,7 @@ final class LastStartJournal {
         begin();
       }
       opened = false;
-    } else if (what.contains("Scheduled restart job") || what.contains("scheduling restart")) {
+    } else if (isRestart(what)) {
       repeated = true;
     }
     latest.hasEnded |= isEnd(line);

@@ -29,6 +29,8 @@ public sealed interface Answer
         ConsumerGroups,
         MirrorAnswer,
         NfsMountStates,
+        PortResults,
+        ProcessHealth,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

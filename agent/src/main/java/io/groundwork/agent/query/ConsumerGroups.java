@@ -11,9 +11,11 @@ import java.util.List;
  * @param withoutMembers groups without members, in the same order
  * @param overtaken groups whose next messages have been deleted, those that missed the most first
  * @param unread groups whose offsets, or some of whose partitions, could not be read
+ * @param held groups that stand at an open transaction, with their lag in only those partitions
  */
 public record ConsumerGroups(
-    int count, Some behind, Some withoutMembers, Some overtaken, Some unread) implements Answer {
+    int count, Some behind, Some withoutMembers, Some overtaken, Some unread, Some held)
+    implements Answer {
 
   /** The number of groups of one kind, and the first of them. */
   public record Some(int count, List<Group> first) {}

@@ -15,11 +15,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -47,6 +49,7 @@ public final class AdminPages {
   private final Admin admin;
   private final QueryDeadline deadline;
   private final int pageMillis;
+  private IsolationLevel isolation = IsolationLevel.READ_UNCOMMITTED;
 
   /** Receives what has been read. */
   public interface Visitor<T> {
@@ -65,6 +68,13 @@ public final class AdminPages {
     this.admin = admin;
     this.deadline = deadline;
     this.pageMillis = pageMillis;
+  }
+
+  /** Returns a reader for which a partition ends at its first open transaction. */
+  public AdminPages committedOnly() {
+    AdminPages pages = new AdminPages(admin, deadline, pageMillis);
+    pages.isolation = IsolationLevel.READ_COMMITTED;
+    return pages;
   }
 
   /** Splits values into lists of at most this size. */
@@ -176,7 +186,7 @@ public final class AdminPages {
     for (List<TopicPartition> page : split(partitions, PARTITIONS)) {
       Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
       page.forEach(partition -> wanted.put(partition, which.apply(partition)));
-      ListOffsetsResult result = admin.listOffsets(wanted);
+      ListOffsetsResult result = admin.listOffsets(wanted, new ListOffsetsOptions(isolation));
       page.forEach(partition -> asked.put(partition, result.partitionResult(partition)));
     }
     return asked;

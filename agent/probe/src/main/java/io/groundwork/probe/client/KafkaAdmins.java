@@ -47,7 +47,8 @@ public final class KafkaAdmins {
     forgetIfKeyChanged();
     return use(
         clients.computeIfAbsent(
-            brokers, servers -> Admin.create(KafkaClientProperties.sharedAdmin(servers, ""))));
+            brokers,
+            servers -> AdminBootstrap.admin(KafkaClientProperties.sharedAdmin(servers, ""))));
   }
 
   /** Returns the client for a cluster's controllers; it works while no broker runs. */
@@ -56,7 +57,7 @@ public final class KafkaAdmins {
     return use(
         clients.computeIfAbsent(
             CONTROLLERS + controllers,
-            servers -> Admin.create(KafkaClientProperties.sharedAdmin("", controllers))));
+            servers -> AdminBootstrap.admin(KafkaClientProperties.sharedAdmin("", controllers))));
   }
 
   /** Replaces the client for a cluster's controllers. Queries in progress continue with theirs. */

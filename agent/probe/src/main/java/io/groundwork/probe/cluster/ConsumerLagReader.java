@@ -54,12 +54,17 @@ public final class ConsumerLagReader {
   /** The groups whose figures are incomplete. */
   private final Set<String> unread = new HashSet<>();
 
+  private final List<Group> held = new ArrayList<>();
+
   /** A partition, with its first offset and the one after its last message once they are read. */
   private static final class Partition {
     private final boolean hasLeader;
     private boolean isRequested;
     private long start = -1;
     private long end = -1;
+
+    /** The first offset of its oldest open transaction, or else its end. */
+    private long stable = -1;
 
     Partition(TopicPartitionInfo info) {
       hasLeader = info.leader() != null && !info.leader().isEmpty();
@@ -95,7 +100,8 @@ public final class ConsumerLagReader {
             group -> group.missed() > 0,
             Comparator.comparingLong(Group::missed).reversed().thenComparing(BY_LAG),
             names),
-        some(groups, group -> unread.contains(group.name()), BY_LAG, names));
+        some(groups, group -> unread.contains(group.name()), BY_LAG, names),
+        some(held, group -> true, BY_LAG, names));
   }
 
   private static Some some(
@@ -170,6 +176,14 @@ public final class ConsumerLagReader {
         wanted, each -> OffsetSpec.earliest(), deleted, (of, at) -> known(of).start = at.offset());
     pages.offsets(
         wanted, each -> OffsetSpec.latest(), deleted, (of, at) -> known(of).end = at.offset());
+    // After the ends, so that only an open transaction keeps this offset before one.
+    pages
+        .committedOnly()
+        .offsets(
+            wanted,
+            each -> OffsetSpec.latest(),
+            deleted,
+            (of, at) -> known(of).stable = at.offset());
   }
 
   private @Nullable Partition partition(String topic, int number) {
@@ -185,6 +199,7 @@ public final class ConsumerLagReader {
   private Group group(String name, Map<String, Map<Integer, Long>> committed) {
     Map<String, Long> lag = new LinkedHashMap<>();
     Map<String, Long> missed = new LinkedHashMap<>();
+    Map<String, Long> waiting = new LinkedHashMap<>();
     committed.forEach(
         (topic, byNumber) ->
             byNumber.forEach(
@@ -196,15 +211,22 @@ public final class ConsumerLagReader {
                     long next = Math.max(offset, partition.start);
                     lag.merge(topic, Math.max(0, partition.end - next), Long::sum);
                     missed.merge(topic, next - offset, Long::sum);
+                    if (offset == partition.stable && offset < partition.end) {
+                      waiting.merge(topic, partition.end - offset, Long::sum);
+                    }
                   }
                 }));
-    String topic =
-        (sum(missed) > 0 ? missed : lag)
-            .entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse("");
-    return new Group(name, sum(lag), sum(missed), topic);
+    if (!waiting.isEmpty()) {
+      held.add(new Group(name, sum(waiting), 0, largest(waiting)));
+    }
+    return new Group(name, sum(lag), sum(missed), largest(sum(missed) > 0 ? missed : lag));
+  }
+
+  private static String largest(Map<String, Long> byTopic) {
+    return byTopic.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .orElse("");
   }
 
   private static long sum(Map<String, Long> byTopic) {

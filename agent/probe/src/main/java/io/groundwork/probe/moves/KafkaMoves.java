@@ -3,6 +3,7 @@ package io.groundwork.probe.moves;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.probe.client.AdminBootstrap;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -32,7 +33,7 @@ public final class KafkaMoves {
       wanted.put(partition(each), Optional.of(new NewPartitionReassignment(each.to())));
     }
     String all = String.join(",", query.brokers().values());
-    try (Admin admin = Admin.create(KafkaClientProperties.admin(all, deadline))) {
+    try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline))) {
       var results = admin.alterPartitionReassignments(wanted).values();
       for (var each : results.entrySet()) {
         String what = "moving " + each.getKey();
@@ -49,7 +50,7 @@ public final class KafkaMoves {
     Set<TopicPartition> partitions = new HashSet<>();
     query.moves().forEach(each -> partitions.add(partition(each)));
     String all = String.join(",", query.brokers().values());
-    try (Admin admin = Admin.create(KafkaClientProperties.admin(all, deadline))) {
+    try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline))) {
       var asked = admin.electLeaders(ElectionType.PREFERRED, partitions).partitions();
       for (var each : AdminFutures.get(asked, "electing leaders", deadline).entrySet()) {
         Throwable failure = each.getValue().orElse(null);

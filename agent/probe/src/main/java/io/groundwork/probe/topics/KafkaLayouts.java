@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.ClusterLimits;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.probe.client.AdminBootstrap;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors;
@@ -39,7 +40,7 @@ public final class KafkaLayouts {
   public static Answer.Layout read(KafkaQuery.Layout query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     String all = String.join(",", query.brokers().values());
-    try (Admin admin = Admin.create(KafkaClientProperties.admin(all, deadline))) {
+    try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline))) {
       return new KafkaLayouts(admin, deadline).read(query);
     } catch (KafkaException e) {
       throw new UnansweredException(ClientErrors.describe(e), false);

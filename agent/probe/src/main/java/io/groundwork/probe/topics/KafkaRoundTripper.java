@@ -2,6 +2,7 @@ package io.groundwork.probe.topics;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.probe.client.AdminBootstrap;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
@@ -65,7 +66,7 @@ public final class KafkaRoundTripper {
   private Answer.Text run() throws UnansweredException, InterruptedException {
     QueryDeadline work = totalDeadline.withCleanupTime();
     String all = String.join(",", brokers.values());
-    try (Admin admin = Admin.create(KafkaClientProperties.admin(all, totalDeadline))) {
+    try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, totalDeadline))) {
       ProbeTopic topic = ProbeTopic.of(admin, ids, replication, work);
       try {
         topic.create(work);

@@ -62,4 +62,13 @@ class ConsumerLagReaderTest {
     assertThat(read(Map.of()).behind().first()).extracting(Group::lag).containsExactly(2000L);
     assertThat(kafka.largestOffsetRequest).isEqualTo(250);
   }
+
+  @Test
+  void onlyAGroupAtTheLastStableOffsetIsHeldByATransaction() throws Exception {
+    assertThat(read(Map.of(ORDERS, END)).held().count()).isZero();
+    kafka.lastStable = END - 7;
+
+    assertThat(read(Map.of(ORDERS, END - 7, CLICKS, END - 30)).held().first())
+        .containsExactly(new Group("g", 7, 0, ORDERS.topic()));
+  }
 }

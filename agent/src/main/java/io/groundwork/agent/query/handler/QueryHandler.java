@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.diagnosis.ProcessHealthReader;
 import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
 import io.groundwork.agent.former.FormerQueries;
@@ -19,6 +20,8 @@ import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NfsMountStates;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.query.SourceQuery;
@@ -58,6 +61,10 @@ public final class QueryHandler implements AutoCloseable {
     this.probe = new ProbeProcess(probe);
     this.decompressing = new DecompressingProbes(probe);
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
+    on(PortResults.Query.class, q -> PortTests.answer(q));
+    on(
+        ProcessHealth.Query.class,
+        q -> new ProcessHealthReader(ROOT, new SystemCommands()).answer(q));
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.TlsClient.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.HttpStatus.class, q -> SocketQueries.status(q));

@@ -2,6 +2,7 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
+import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -72,6 +73,7 @@ public final class RebalanceOperation implements Operation {
           changes > 0 ? rebalanceOptions.consent() : UserConsent.GIVEN,
           List.of("Partitions to move: " + changes + "."));
       partitionRebalance.run();
+      LeadersReturned.all(reassignmentGates.brokers()).forEach(new StageControl(context)::run);
     }
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }

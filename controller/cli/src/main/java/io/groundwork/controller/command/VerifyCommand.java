@@ -14,6 +14,7 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.gate.LiveVerification;
+import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ComponentChecks;
 import io.groundwork.controller.report.Event.Level;
@@ -66,6 +67,10 @@ public final class VerifyCommand extends HostCommand {
     LiveVerification liveVerification =
         new LiveVerification(new GateRunner(context, plan.phaseList()).withShortTimeouts());
     List<Gate> closed = new ArrayList<>(liveVerification.checkReadOnly(plan.phaseList()));
+    new MemberHealth(context, plan.planContext())
+        .findings()
+        .values()
+        .forEach(found -> found.forEach(liveChecks::report));
     if (closed.isEmpty() && plan.hasDrift()) {
       // Some resources are read from the cluster, which may have been starting. It answers now.
       plan = preflight.observeReadOnly(plan.planContext(), planner);

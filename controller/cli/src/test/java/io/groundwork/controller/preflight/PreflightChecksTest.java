@@ -55,7 +55,7 @@ class PreflightChecksTest {
     Map<String, Condition> gathered = new LinkedHashMap<>();
     conditions.forEach((name, condition) -> gathered.put(name, condition.build()));
     NodeConditions nodeConditions =
-        new NodeConditions(gathered, clockOffsets, List.copyOf(attempts.values()));
+        new NodeConditions(gathered, clockOffsets, List.copyOf(attempts.values()), List.of());
     PreflightChecks.check(cluster.planContext(), nodeConditions, components, findings);
     return findings.all();
   }

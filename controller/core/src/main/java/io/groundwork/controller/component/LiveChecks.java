@@ -25,6 +25,14 @@ public interface LiveChecks {
   /** No checks. */
   LiveChecks NONE = new LiveChecks() {};
 
+  /** The name of the check that a service answers. */
+  String NO_ANSWER = "no-answer";
+
+  /** Checks whether a finding is one of {@link #noAnswer}, and not that of a denied question. */
+  static boolean isSilence(Finding finding) {
+    return finding.check().equals(NO_ANSWER) && finding.fixedByInstall();
+  }
+
   /** Returns checks that consist of {@link #checkEdits} alone. */
   static LiveChecks ofEdits(BiConsumer<NodeQueries, Findings> check) {
     return new LiveChecks() {
@@ -125,7 +133,7 @@ public interface LiveChecks {
   static Finding noAnswer(@Nullable String host, String what, String why) {
     return new Finding(
         host,
-        "no-answer",
+        NO_ANSWER,
         Level.WARNING,
         what + " could not be read",
         why,

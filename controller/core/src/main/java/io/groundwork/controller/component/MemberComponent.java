@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.List;
@@ -45,6 +46,9 @@ public interface MemberComponent extends ClusteredComponent {
   default boolean retires(PlanContext planContext, Host host, String role) {
     return false;
   }
+
+  /** Returns the ports at which the member on a host serves others while it runs. */
+  List<PortResults.Target> servedPorts(PlanContext planContext, Host host);
 
   /** Returns its graphs on the dashboard. */
   List<Panel> panels();

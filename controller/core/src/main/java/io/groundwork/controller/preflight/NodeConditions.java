@@ -1,6 +1,7 @@
 package io.groundwork.controller.preflight;
 
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.controller.report.Event.Finding;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,11 +13,13 @@ import java.util.Map;
  * @param byHost conditions by host
  * @param clockOffsetMillis milliseconds by which each host's clock is ahead of the controller's
  * @param attempts the test connections
+ * @param lostPackets the hosts at which large packets do not arrive
  */
 public record NodeConditions(
     Map<String, Condition> byHost,
     Map<String, Long> clockOffsetMillis,
-    List<ConnectionAttempt> attempts) {
+    List<ConnectionAttempt> attempts,
+    List<Finding> lostPackets) {
 
   public NodeConditions {
     // Keeps the order of the hosts, unlike Map.copyOf.

@@ -96,7 +96,7 @@
 - name: log-directory-in-use
   pattern: 'Failed to acquire lock on file \.lock in (?<dir>\S+)\. A Kafka instance'
   means: "${dir} is in use by another process, for example a broker that was started manually or has not stopped yet"
-  next: Find the process with 'fuser -v ${dir}/.lock' on the host and stop it, then run Groundwork again.
+  next: Find the process with 'lslocks' on the host and stop it, then run Groundwork again.
 
 - name: foreign-directory-in-log-dirs
   pattern: 'Found directory (?<path>.+?), ''[^'']+'' is not in the form of topic-partition'

@@ -12,6 +12,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
@@ -63,6 +65,9 @@ public final class FakeSession implements Session {
   String connectionError = "";
   public FactsBuilder facts;
   public List<Answer.Disk> disks = List.of();
+  public Function<PortResults.Target, PortResults.Result> ports =
+      target -> PortResults.Result.ANSWERED;
+  public final Map<String, ProcessHealth> processes = new HashMap<>();
   public String diskContents = "";
   public Map<String, List<ConfigurationLine>> sysctlOverrides = Map.of();
   public Condition.Hardening hardening = Condition.Hardening.NONE;
@@ -224,6 +229,12 @@ public final class FakeSession implements Session {
     }
     if (query instanceof FormerMembers.Query) {
       return new FormerMembers(facts.build().former());
+    }
+    if (query instanceof PortResults.Query test) {
+      return new PortResults(test.targets().stream().map(ports).toList());
+    }
+    if (query instanceof ProcessHealth.Query asked) {
+      return processes.getOrDefault(asked.unit(), new ProcessHealth(null, null, null));
     }
     if (query instanceof NodeQuery.DiskUsage) {
       return new Answer.Disks(disks);

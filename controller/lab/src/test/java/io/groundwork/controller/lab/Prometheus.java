@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Debian's Prometheus with the files of {@code groundwork metrics}. Only their times are shortened:
- * the intervals, each {@code for}, and the window of an average.
+ * the intervals, each {@code for}, and the windows.
  */
 final class Prometheus implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -36,7 +36,7 @@ final class Prometheus implements AutoCloseable {
         cd $0
         promtool check config prometheus.yaml
         sed -i 's/15s/3s/g' prometheus.yaml
-        sed -i -E 's/^( *for:) .*/\\1 3s/; s/\\[5m]/[10s]/' alerts.yaml
+        sed -i -E 's/^( *for:) .*/\\1 3s/; s/\\[5m]/[10s]/; s/\\[15m]/[3m]/' alerts.yaml
         """,
         files);
     String start =

@@ -20,6 +20,9 @@ public final class Suite {
   /** Rolling restarts and upgrades. */
   static final String CHANGES = "changes";
 
+  /** What status and verify say about failed disks, networks and processes, and about groups. */
+  static final String HEALTH = "health";
+
   /** Rounds of reboots. */
   static final String REBOOTS = "reboots";
 

@@ -1,10 +1,13 @@
 package io.groundwork.controller.command.status;
 
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Describes what the running services report: offline directories, overridden values, and their
@@ -27,6 +32,7 @@ final class ServiceReports {
       PlanContext planContext,
       ServiceStates services,
       Predicate<String> canBeAsked) {
+    var members = context.executor().start(() -> new MemberHealth(context, planContext).findings());
     LiveCheckRunner runner = new LiveCheckRunner(context);
     Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
     List<CompletableFuture<List<StatusLine>>> uses = new ArrayList<>();
@@ -37,7 +43,22 @@ final class ServiceReports {
             (name, component) -> {
               if (canBeAsked.test(name)) {
                 answers.put(
-                    name, context.executor().start(() -> runner.ask(planContext, component)));
+                    name,
+                    context
+                        .executor()
+                        .start(
+                            () ->
+                                confirmed(
+                                    () ->
+                                        runner.ask(planContext, component).stream()
+                                            // Other lines name the services that are away.
+                                            .filter(
+                                                found ->
+                                                    found.host() == null
+                                                        || services.isServing(name, found.host()))
+                                            .toList(),
+                                    () ->
+                                        HostExecutor.join(members).getOrDefault(name, List.of()))));
                 if (context.scope().selectedComponents().contains(name)) {
                   uses.add(
                       context
@@ -60,18 +81,40 @@ final class ServiceReports {
             });
     Set<Finding> shown = new HashSet<>();
     List<StatusLine> lines = new ArrayList<>();
-    answers.forEach(
-        (component, findings) -> {
-          for (Finding found : HostExecutor.join(findings)) {
-            // Other lines name the services that are away.
-            boolean isAway = found.host() != null && !services.isServing(component, found.host());
-            if (!isAway && shown.add(found)) {
-              lines.add(line(component, found));
-            }
-          }
-        });
+    BiConsumer<String, List<Finding>> show =
+        (component, findings) ->
+            findings.stream()
+                .filter(shown::add)
+                .forEach(found -> lines.add(line(component, found)));
+    HostExecutor.join(members).forEach(show);
+    answers.forEach((component, findings) -> show.accept(component, HostExecutor.join(findings)));
     HostExecutor.awaitAll(uses).forEach(lines::addAll);
     return lines;
+  }
+
+  /**
+   * Makes an error of a member that is silent twice: once, it may only be busy.
+   *
+   * @param causes the findings about the members' connections, which replace the silence that they
+   *     explain
+   */
+  private static List<Finding> confirmed(
+      Supplier<List<Finding>> ask, Supplier<List<Finding>> causes) {
+    Predicate<Finding> isExplained =
+        found ->
+            LiveChecks.isSilence(found)
+                && causes.get().stream()
+                    .anyMatch(
+                        cause ->
+                            cause.level() == Level.ERROR
+                                && (found.host() == null || found.host().equals(cause.host())));
+    List<Finding> first = ask.get().stream().filter(isExplained.negate()).toList();
+    return first.stream().noneMatch(LiveChecks::isSilence)
+        ? first
+        : ask.get().stream()
+            .filter(isExplained.negate())
+            .map(found -> LiveChecks.isSilence(found) ? found.withLevel(Level.ERROR) : found)
+            .toList();
   }
 
   private static StatusLine line(String component, Finding found) {

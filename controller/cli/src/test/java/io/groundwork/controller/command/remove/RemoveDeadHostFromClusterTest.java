@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -185,6 +186,31 @@ class RemoveDeadHostFromClusterTest {
     assertThat(scenario.exit()).isZero();
     assertThat(notes())
         .anyMatch(note -> note.startsWith("waiting for partitions that are already"));
+  }
+
+  @Test
+  void aRebalanceWithoutMovesReturnsTheLeaders() {
+    createCluster(5);
+    cluster.remove("/hosts/node5");
+    scenario = new RunScenario(cluster);
+    List<NodeQuery<?>> asked = new CopyOnWriteArrayList<>();
+    scenario
+        .nodes
+        .values()
+        .forEach(
+            node ->
+                node.answers =
+                    query -> {
+                      asked.add(query);
+                      return answer(query);
+                    });
+    HostStates unused =
+        scenario.run(
+            new RebalanceOperation(
+                new RebalanceOptions(1 << 20, Measure.replicas, false, UserConsent.GIVEN)));
+
+    assertThat(moved).isEmpty();
+    assertThat(asked).hasAtLeastOneElementOfType(KafkaQuery.ReturnLeaders.class);
   }
 
   @Test

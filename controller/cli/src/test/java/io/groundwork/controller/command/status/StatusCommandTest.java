@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
@@ -22,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,6 +210,27 @@ class StatusCommandTest {
         .filteredOn(line -> line.subject().equals("system disk"))
         .extracting(StatusLine::level)
         .containsExactly(level);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, 0", "2, false, 3", "2, true, 0"})
+  void aMemberThatIsSilentTwiceIsAProblemButADeniedQuestionIsNot(
+      int times, boolean isDenied, int exit) {
+    scenario.nodes.get("a").facts.listener(1, "keeper.service");
+    AtomicInteger asked = new AtomicInteger();
+    keeper.liveChecks =
+        new LiveChecks() {
+          @Override
+          public void checkValues(NodeQueries nodeQueries, Findings findings) {
+            if (asked.incrementAndGet() <= times) {
+              findings.add(
+                  MissingAnswer.finding("a", "the values", new Answer.Failure("no", isDenied)));
+            }
+          }
+        };
+
+    assertThat(status()).filteredOn(line -> line.subject().equals("no-answer")).hasSize(times - 1);
+    assertThat(scenario.exit()).isEqualTo(exit);
   }
 
   private void pastRun(int hoursAgo, String cluster, String command, String hosts)

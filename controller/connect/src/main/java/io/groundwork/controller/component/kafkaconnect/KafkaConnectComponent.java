@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafkaconnect;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -296,5 +297,12 @@ public final class KafkaConnectComponent
         .map(workers -> workers.reachable().stream().map(Worker::url).toList())
         .map(urls -> "Kafka Connect  " + String.join(",", urls))
         .toList();
+  }
+
+  @Override
+  public List<PortResults.Target> servedPorts(PlanContext planContext, Host host) {
+    return List.of(
+        new PortResults.Target(
+            host.address(), Worker.settings(host).port(), PortResults.Protocol.OTHER));
   }
 }

@@ -12,6 +12,7 @@ import io.groundwork.controller.preflight.NodeConditions;
 import io.groundwork.controller.preflight.NodeConditions.ConnectionAttempt;
 import io.groundwork.controller.preflight.RequiredConnection;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.session.Session;
 import io.groundwork.inventory.Host;
@@ -37,7 +38,7 @@ public final class GatherConditions {
    * How long the listeners stay open: enough for all hosts to connect, but too short to disturb a
    * later run.
    */
-  private static final int OPEN_MILLIS = 10_000;
+  private static final int OPEN_MILLIS = 20_000;
 
   private final RunContext context;
   private final boolean measuresDisks;
@@ -56,7 +57,7 @@ public final class GatherConditions {
         start(
             hosts,
             host -> gatherHostConditions(planContext.inventory().hosts().get(host), planContext));
-    List<ConnectionAttempt> attempts = tryConnections(planContext);
+    Connections connections = tryConnections(planContext);
     HostExecutor.awaitAll(List.copyOf(seen.values()));
     Map<String, Condition> conditions = new LinkedHashMap<>();
     Map<String, Long> clockOffsetMillis = new LinkedHashMap<>();
@@ -65,7 +66,8 @@ public final class GatherConditions {
           conditions.put(host, HostExecutor.join(future).condition());
           clockOffsetMillis.put(host, HostExecutor.join(future).clockOffsetMillis());
         });
-    return new NodeConditions(conditions, clockOffsetMillis, attempts);
+    return new NodeConditions(
+        conditions, clockOffsetMillis, connections.attempts(), connections.lostPackets());
   }
 
   private HostConditions gatherHostConditions(
@@ -99,7 +101,9 @@ public final class GatherConditions {
         });
   }
 
-  private List<ConnectionAttempt> tryConnections(PlanContext planContext) {
+  private record Connections(List<ConnectionAttempt> attempts, List<Finding> lostPackets) {}
+
+  private Connections tryConnections(PlanContext planContext) {
     List<RequiredConnection> needed =
         RequiredConnection.needed(planContext, context.runInputs().components().values());
     Map<String, Set<PortEndpoint>> endpoints = new LinkedHashMap<>();
@@ -121,7 +125,7 @@ public final class GatherConditions {
                   attempts.add(new ConnectionAttempt(c, failures.get(i), why));
                 }
               });
-      return attempts;
+      return new Connections(attempts, new PortRoutes(context, planContext).largePackets(attempts));
     } finally {
       joined(
           start(

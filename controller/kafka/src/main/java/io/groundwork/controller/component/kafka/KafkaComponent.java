@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
@@ -35,6 +36,7 @@ import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
 import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
@@ -299,5 +301,11 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return Brokers.afterInstall(planContext).map(Brokers::describeEndpoints).orElse(List.of());
+  }
+
+  @Override
+  public List<PortResults.Target> servedPorts(PlanContext planContext, Host host) {
+    return new KeptListeners(RunningProcess.ofBroker(planContext.facts(host)).properties().values())
+        .targets(host);
   }
 }

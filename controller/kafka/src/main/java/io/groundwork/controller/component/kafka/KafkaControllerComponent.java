@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
@@ -25,6 +26,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
@@ -299,5 +301,12 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   private static Optional<Controllers> wanted(PlanContext planContext) {
     return Controllers.of(planContext)
         .filter(all -> MigrationState.wanted(planContext.inventory()).hasControllers());
+  }
+
+  @Override
+  public List<PortResults.Target> servedPorts(PlanContext planContext, Host host) {
+    return new KeptListeners(
+            RunningProcess.ofController(planContext.facts(host)).properties().values())
+        .targets(host);
   }
 }

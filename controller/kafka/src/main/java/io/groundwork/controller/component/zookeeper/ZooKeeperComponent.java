@@ -3,6 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.agent.takeover.TakeoverTarget.Role;
@@ -256,5 +257,17 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
             settings.sha256(),
             host.name())
         .downloadedOn(settings.download());
+  }
+
+  @Override
+  public List<PortResults.Target> servedPorts(PlanContext planContext, Host host) {
+    ZooKeeperListeners listeners = ZooKeeperListeners.of(planContext);
+    PortResults.Protocol protocol =
+        listeners.isReachedEncrypted()
+            ? PortResults.Protocol.ZOOKEEPER_TLS
+            : PortResults.Protocol.ZOOKEEPER;
+    return listeners.ports(host).stream()
+        .map(port -> new PortResults.Target(host.address(), port, protocol))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.query.MemberLogin;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
@@ -125,6 +126,20 @@ public record KeptListeners(Map<String, String> properties) {
   /** Returns where the process listens. */
   public List<KeptListener> bound() {
     return parse(LISTENERS);
+  }
+
+  /** Returns where the process listens, for a test of new connections. */
+  public List<PortResults.Target> targets(Host host) {
+    return bound().stream()
+        .map(
+            each ->
+                new PortResults.Target(
+                    each.on(host.address()).host(),
+                    each.port(),
+                    String.valueOf(protocol(each.name())).endsWith("SSL")
+                        ? PortResults.Protocol.TLS
+                        : PortResults.Protocol.FRAMES))
+        .toList();
   }
 
   /** Returns the addresses that the broker gives to clients and other brokers. */

@@ -58,6 +58,16 @@ public final class ConsumerLag {
               names(
                   groups.withoutMembers(), group -> group.name() + " (lag " + group.lag() + ")")));
     }
+    if (groups.held().count() > 0) {
+      // No warning: with transactional producers, this is normal between two commits.
+      lines.add(
+          line(
+              "open transaction",
+              Level.PASS,
+              "these groups stand at one: "
+                  + names(groups.held(), group -> messages(group, group.lag()))
+                  + ". If that lasts, kafka-transactions.sh describe-producers names its producer."));
+    }
     if (groups.overtaken().count() > 0) {
       lines.add(
           line(

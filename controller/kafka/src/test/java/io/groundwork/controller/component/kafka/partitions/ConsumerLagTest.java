@@ -26,7 +26,9 @@ class ConsumerLagTest {
   void groupsAreNamedWithoutAnError() {
     Some billing = new Some(1, List.of(new Group("billing", 1200, 1, "orders")));
     assertThat(
-            lines(new ConsumerGroups(9, new Some(7, billing.first()), billing, billing, billing)))
+            lines(
+                new ConsumerGroups(
+                    9, new Some(7, billing.first()), billing, billing, billing, NONE)))
         .containsExactly(
             "PASS consumer lag: 7 of 9 groups behind: billing (1200 messages, most in orders) ... (7)",
             "WARNING consumer lag: offsets or partitions could not be read for billing",
@@ -36,7 +38,7 @@ class ConsumerLagTest {
 
   @Test
   void aFailedQueryIsNotTakenForNoLag() {
-    assertThat(lines(new ConsumerGroups(0, NONE, NONE, NONE, NONE)))
+    assertThat(lines(new ConsumerGroups(0, NONE, NONE, NONE, NONE, NONE)))
         .containsExactly("PASS consumer lag: no consumer groups");
     assertThat(lines(new Answer.Failure("timed out", false)))
         .containsExactly("WARNING consumer lag: unknown: timed out");

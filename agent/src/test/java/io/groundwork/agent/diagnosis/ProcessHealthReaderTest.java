@@ -1,0 +1,82 @@
+package io.groundwork.agent.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.query.ProcessHealth;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessHealthReaderTest {
+  private static final String EXIT =
+      "kafka.service: Main process exited, code=exited, status=1/FAILURE";
+  private static final String RESTART =
+      "kafka.service: Scheduled restart job, restart counter is at 1.";
+  private static final String START = "Starting kafka.service...";
+  @TempDir Path root;
+
+  /** The messages of systemd are one second apart. */
+  private ProcessHealth read(String properties, String... messages) {
+    StringBuilder newestFirst = new StringBuilder();
+    for (int i = 0; i < messages.length; i++) {
+      newestFirst.insert(
+          0, "1970-01-01T01:00:0" + i + "+0100 node systemd[1]: " + messages[i] + "\n");
+    }
+    CommandRunner commands =
+        (limit, argv) ->
+            new CommandResult(
+                0,
+                argv.contains("systemctl")
+                    ? "LoadState=loaded\nMainPID=7\n" + properties
+                    : newestFirst.toString());
+    return (ProcessHealth)
+        new ProcessHealthReader(root, commands)
+            .answer(new ProcessHealth.Query("kafka.service", 1000));
+  }
+
+  @Test
+  void crashesAreCountedWithTheTimeOfTheLast() {
+    assertThat(read("NRestarts=2", EXIT, RESTART, START, EXIT, RESTART).crash())
+        .extracting(ProcessHealth.Crash::count, ProcessHealth.Crash::epochSecond)
+        .containsExactly(2, 3L);
+  }
+
+  @Test
+  void withoutACounterTheJournalDecides() {
+    String exit = "kafka.service: main process exited, code=killed, status=9/KILL";
+    String restart = "kafka.service holdoff time over, scheduling restart.";
+    assertThat(read("", exit, restart).crash().log()).contains("9/KILL");
+    assertThat(read("", exit, restart, START, "Stopping Kafka...", exit, START).crash()).isNull();
+  }
+
+  @Test
+  void waitingForADiskIsNoCrash() {
+    assertThat(
+            read(
+                    "NRestarts=1",
+                    START,
+                    "kafka.service: Control process exited, code=exited",
+                    RESTART,
+                    START)
+                .crash())
+        .isNull();
+  }
+
+  @Test
+  void theLimitsAreThoseOfTheRunningProcess() throws IOException {
+    Files.createDirectories(root.resolve("proc/7/fd/0"));
+    Files.writeString(root.resolve("proc/7/limits"), "Max open files  400  900  files\n");
+    Files.writeString(root.resolve("proc/7/maps"), "a\nb\n");
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/sys/vm")).resolve("max_map_count"), "65530\n");
+
+    assertThat(read("NRestarts=0"))
+        .isEqualTo(
+            new ProcessHealth(
+                new ProcessHealth.Use(1, 400), new ProcessHealth.Use(2, 65530), null));
+  }
+}

@@ -1,0 +1,141 @@
+package io.groundwork.controller.command.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.PortResults.Outcome;
+import io.groundwork.agent.query.PortResults.Result;
+import io.groundwork.agent.query.ProcessHealth;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.facts.GatherConditions;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.MemberHealth;
+import io.groundwork.controller.fixture.Kafka4Install;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class MemberHealthTest {
+  private final PlanContextBuilder cluster = Kafka4Install.complete();
+  private final RunScenario scenario = new RunScenario(cluster);
+
+  private void brokerOfNode1(Outcome outcome, String... from) {
+    for (String host : from) {
+      scenario.nodes.get(host).ports =
+          target ->
+              target.address().equals("10.77.0.11") && target.port() == 9092
+                  ? new Result(outcome, "failed")
+                  : Result.ANSWERED;
+    }
+  }
+
+  private List<String> findings() {
+    List<String> lines = new ArrayList<>();
+    scenario.run(
+        context ->
+            new MemberHealth(context, new Preflight(context).connect(Preflight.Access.STATUS))
+                .findings().values().stream()
+                    .flatMap(List::stream)
+                    .forEach(
+                        each ->
+                            lines.add(
+                                String.join(
+                                    " ",
+                                    each.level().name(),
+                                    each.host(),
+                                    each.check(),
+                                    each.seen(),
+                                    each.why(),
+                                    each.action()))));
+    return lines;
+  }
+
+  @Test
+  void aHealthyClusterHasNoFinding() {
+    assertThat(findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REJECTED, connection",
+    "DROPPED, connection",
+    "SILENT, connection",
+    "LARGE_PACKETS_LOST, mtu"
+  })
+  void theNetworkIsBlamedIfTheMemberAnswersOnItsOwnHost(Outcome outcome, String check) {
+    brokerOfNode1(outcome, "node2", "node3");
+    assertThat(findings())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR node1 " + check)
+        .contains("from node2, node3");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SILENT", "DROPPED"})
+  void aMemberThatAnswersNowhereIsFrozen(Outcome outcome) {
+    brokerOfNode1(outcome, "node1", "node2", "node3");
+    assertThat(findings())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR node1 frozen")
+        .contains("groundwork restart --only kafka --limit node1");
+  }
+
+  @Test
+  void aCrashHasItsTimeAndCauseForAWeek() {
+    var crash =
+        new ProcessHealth.Crash(
+            0, 1, "Terminating due to java.lang.OutOfMemoryError: Java heap space");
+    scenario.nodes.values().forEach(node -> node.facts.clock("1970-01-09T00:00:00Z"));
+    scenario
+        .nodes
+        .values()
+        .forEach(node -> node.processes.put("kafka.service", new ProcessHealth(null, null, crash)));
+    scenario.nodes.get("node2").facts.clock("1970-01-01T00:12:00Z");
+
+    assertThat(findings())
+        .singleElement()
+        .asString()
+        .contains(
+            "WARNING node2 crashed",
+            "at 1970-01-01T00:00:00Z, 12 min ago",
+            "ran out of memory",
+            "Increase the heap");
+  }
+
+  @Test
+  void fourFifthsOfALimitAreAWarning() {
+    scenario
+        .nodes
+        .get("node3")
+        .processes
+        .put(
+            "kafka.service",
+            new ProcessHealth(
+                new ProcessHealth.Use(79, 100), new ProcessHealth.Use(80, 100), null));
+    assertThat(findings())
+        .singleElement()
+        .asString()
+        .contains("WARNING node3 process-limit", "80 of 100 memory maps");
+  }
+
+  @Test
+  void theCheckOfTheMachinesSendsLargePackets() {
+    scenario.nodes.get("node2").ports = target -> new Result(Outcome.LARGE_PACKETS_LOST, "");
+    scenario.run(
+        context ->
+            context.report(
+                new GatherConditions(context, false)
+                    .gatherConditions(new Preflight(context).connect(Preflight.Access.READ))
+                    .lostPackets()));
+
+    assertThat(scenario.events(Event.Finding.class))
+        .extracting(each -> each.host() + " " + each.check())
+        .containsExactly("node1 mtu", "node3 mtu");
+  }
+}

@@ -1,0 +1,144 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.query.ProcessHealth;
+import io.groundwork.agent.query.ProcessHealth.Crash;
+import io.groundwork.agent.query.ProcessHealth.Use;
+import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.diagnosis.FailureCause;
+import io.groundwork.controller.diagnosis.RecognizedCause;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks what no gate sees of a member: that it answers new connections, has not crashed, and is
+ * far from the limits of its process.
+ */
+public record MemberHealth(RunContext context, PlanContext hosts) {
+  private static final int QUERY_MILLIS = 40_000;
+  private static final int NEAR_PERCENT = 80;
+  private static final Duration REMEMBERED = Duration.ofDays(7);
+
+  /** Returns the findings about the selected members, by component. */
+  public Map<String, List<Finding>> findings() {
+    Map<String, List<CompletableFuture<List<Finding>>>> checks = new LinkedHashMap<>();
+    context
+        .runInputs()
+        .components()
+        .forEach(
+            (name, component) -> {
+              List<Host> members =
+                  hosts.hostsWith(name).stream()
+                      .filter(host -> context.changeableHosts().contains(host.name()))
+                      .toList();
+              if (component instanceof MemberComponent member
+                  && context.selectedComponents().contains(name)
+                  && !members.isEmpty()) {
+                List<CompletableFuture<List<Finding>>> own = new ArrayList<>();
+                own.add(
+                    context
+                        .executor()
+                        .start(
+                            () -> new MemberConnections(context, hosts, member).findings(members)));
+                members.forEach(
+                    host ->
+                        own.add(context.executor().start(() -> process(host, name + ".service"))));
+                checks.put(name, own);
+              }
+            });
+    Map<String, List<Finding>> findings = new LinkedHashMap<>();
+    checks.forEach(
+        (name, own) ->
+            findings.put(name, HostExecutor.awaitAll(own).stream().flatMap(List::stream).toList()));
+    return findings;
+  }
+
+  private List<Finding> process(Host host, String unit) {
+    QueryResult<ProcessHealth> result =
+        context.sessionPool().ask(host.name(), new ProcessHealth.Query(unit, QUERY_MILLIS));
+    if (!result.isAnswered()) {
+      return List.of(
+          Finding.warning(
+              host.name(),
+              "no-answer",
+              "the crashes and limits of " + unit + " could not be read",
+              result.why(),
+              "Run on the host: systemctl status " + unit));
+    }
+    ProcessHealth health = result.answer();
+    return Stream.of(
+            Stream.ofNullable(health.crash()).flatMap(crash -> crashed(host, unit, crash)),
+            near(
+                host,
+                unit,
+                health.files(),
+                "file descriptors",
+                "Look for clients that leak connections, or raise LimitNOFILE with a drop-in and restart it."),
+            near(
+                host,
+                unit,
+                health.maps(),
+                "memory maps",
+                "Raise vm.max_map_count, or keep fewer log segments."))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  private Stream<Finding> crashed(Host host, String unit, Crash crash) {
+    long age = Math.max(0, hosts.facts(host).clockMillis() / 1000 - crash.epochSecond());
+    if (age > REMEMBERED.toSeconds()) {
+      return Stream.of();
+    }
+    Optional<RecognizedCause> cause = FailureCause.of("", crash.log());
+    String seen =
+        "%s crashed %sat %s, %s ago, and systemd started it again"
+            .formatted(
+                unit,
+                crash.count() == 1 ? "" : crash.count() + " times, last ",
+                Instant.ofEpochSecond(crash.epochSecond()),
+                Format.age(age));
+    String next =
+        cause
+            .filter(known -> !known.name().isEmpty())
+            .map(known -> known.next().replace("--limit HOST", "--limit " + host.name()) + " ")
+            .orElse("");
+    return Stream.of(
+        Finding.warning(
+            host.name(),
+            "crashed",
+            seen,
+            cause.map(RecognizedCause::meaning).orElse("the journal shows no cause"),
+            next
+                + "For its log, run on the host: journalctl -r -u "
+                + unit
+                + " --until @"
+                + (crash.epochSecond() + 1)));
+  }
+
+  private static Stream<Finding> near(
+      Host host, String unit, @Nullable Use use, String what, String next) {
+    return use == null || use.used() * 100 < use.limit() * NEAR_PERCENT
+        ? Stream.of()
+        : Stream.of(
+            Finding.warning(
+                host.name(),
+                "process-limit",
+                unit + " uses " + use.used() + " of " + use.limit() + " " + what,
+                "it fails at the limit",
+                next));
+  }
+}
