@@ -162,6 +162,8 @@ class ReinstallIT {
             .set(
                 "/components/jdk",
                 "{archive: %s, sha256: %.64s}".formatted(jdk, LoopDisks.here("sha256sum $0", jdk)))
+            // The new systems run firewalld.
+            .set("/components/baseline", "{firewall: open, clients: [10.77.0.0/16]}")
             .set("/components/kafka/log_dirs", "[/data/kafka]")
             .set("/components/kafka/topics", "{archive: {partitions: 3}}")
             .set("/components/kafka-controller/data_dir", "/data/controller")

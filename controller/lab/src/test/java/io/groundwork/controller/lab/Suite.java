@@ -95,6 +95,9 @@ public final class Suite {
   /** Clusters that the releases before them installed. */
   static final String OLDER_RELEASES = "older-releases";
 
+  /** A new user's first commands, on stock and hardened hosts of the rpm family. */
+  static final String STOCK = "stock";
+
   /** Kubernetes and what runs on it. */
   static final String KUBERNETES = "kubernetes";
 

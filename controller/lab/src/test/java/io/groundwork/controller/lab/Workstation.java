@@ -1,0 +1,88 @@
+package io.groundwork.controller.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.fixture.HostsYaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The shell of a new user, who has a checkout and an SSH key for the lab, and knows no host key.
+ */
+final class Workstation {
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+  private final Lab lab;
+  private final Path home;
+  private final List<String> sent = new ArrayList<>();
+
+  Workstation(Lab lab, Path home) throws IOException {
+    this.lab = lab;
+    this.home = home;
+    Files.createSymbolicLink(home.resolve("groundwork"), Lab.sources().resolve("groundwork"));
+    // Shares the agent's runtime with the other tests, since linking it is slow.
+    Path cache = Files.createDirectories(Path.of(System.getProperty("user.home"), ".cache"));
+    Files.createSymbolicLink(home.resolve(".cache"), cache);
+    Files.copy(
+        lab.directory().resolve("id_ed25519"),
+        Files.createDirectory(home.resolve(".ssh")).resolve("id_ed25519"));
+  }
+
+  /** Runs shell commands until one fails. */
+  CommandOutput run(String commands) {
+    Map<String, String> environment =
+        Map.of(
+            "GROUNDWORK_BUILD",
+            "no",
+            "SSH_AUTH_SOCK",
+            "",
+            "JAVA_TOOL_OPTIONS",
+            "-Duser.home=" + home);
+    CommandOutput output =
+        RunningCommand.start(
+                environment, List.of("env", "--chdir=" + home, "bash", "-ec", commands))
+            .await(TIMEOUT);
+    System.out.println(output);
+    return output;
+  }
+
+  /** Returns the arguments of init for all hosts of the lab, and for its tarballs. */
+  String hostsAndArchives() {
+    HostsYaml own = lab.inventory();
+    int count = own.hosts().size();
+    return own.get("/hosts/node1/address")
+        + (count == 1 ? "" : "-" + (10 + count))
+        + " --archives "
+        + Path.of(own.get("/components/jdk/archive")).getParent();
+  }
+
+  HostsYaml inventory() {
+    return HostsYaml.read(home.resolve("hosts.yaml"));
+  }
+
+  void save(HostsYaml inventory) throws IOException {
+    Files.writeString(home.resolve("hosts.yaml"), Files.readString(inventory.write()));
+  }
+
+  /** Sends a message through each broker, and expects to read all that were ever sent. */
+  void sendAndRead(String occasion) {
+    HostsYaml own = lab.inventory();
+    for (String host : own.hosts()) {
+      String kcat = "timeout 90 kcat -t first -b " + own.get("/hosts/" + host + "/address");
+      String message = occasion + " " + host;
+      sent.add(message);
+      assertThat(
+              run("echo %s | %s -P -X enable.idempotence=true; %s -C -e -q"
+                      .formatted(message, kcat, kcat))
+                  .expectExit(0)
+                  .out()
+                  .lines())
+          .containsExactlyInAnyOrderElementsOf(sent);
+    }
+  }
+}
