@@ -306,6 +306,8 @@
 # Faults before a command. The generator adds those during a command.
 - {name: host is off, fault: {type: POWER, host: <host>}, commands: [install, restart, rebalance, start]}
 - {name: disk is unmounted, weight: 2, fault: {type: UNMOUNT, host: <host>}, commands: [install, start, restart, rebuild --host <host>]}
+- {name: data is emptied, weight: 2, fault: {type: EMPTY, host: <host>}, commands: [install, start, rebuild --host <host>]}
+- {name: broker is stopped, fault: {type: STOP, host: <host>}, commands: [install, start, restart]}
 - {name: disk is full, fault: {type: FULL_DISK, host: <host>}, edits: [{kafka/properties/queued.max.requests: 5<number>}], commands: [install]}
 - {name: file edited by hand, fault: {type: FILE_EDIT, host: <host>}, commands: [install, restart --limit <host>]}
 - {name: topic edited by hand, fault: {type: TOPIC_EDIT, host: <host>}, commands: [install, rebalance]}

@@ -1,12 +1,17 @@
 package io.groundwork.controller.explorer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What goes wrong in a step. Power, network and disks return when its command has ended.
  *
  * @param event the fault follows this many changes, gates and notes of the command; with 0 it
  *     precedes the command
+ * @param second strikes another host before this fault is repaired
  */
-record Fault(Type type, String host, int event) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record Fault(Type type, String host, int event, @Nullable Fault second) {
   enum Type {
     /** Groundwork gets SIGKILL. The host plays no part. */
     KILL,
@@ -18,14 +23,22 @@ record Fault(Type type, String host, int event) {
     WIPE,
     /** An empty directory takes the place of the first log directory, and the broker restarts. */
     UNMOUNT,
+    /** The broker stops, and its log directories are emptied for good. */
+    EMPTY,
+    /** The broker is stopped by hand. */
+    STOP,
     /** The file system with the broker's configuration is full. */
     FULL_DISK,
     FILE_EDIT,
     TOPIC_EDIT
   }
 
-  /** Checks whether the host's replicas can be lost, so that all others must be in sync. */
+  /** Checks whether a host's replicas can be lost, so that all others must be in sync. */
   boolean costsReplicas() {
-    return type == Type.LOSS || type == Type.WIPE || type == Type.UNMOUNT;
+    return type == Type.LOSS
+        || type == Type.WIPE
+        || type == Type.UNMOUNT
+        || type == Type.EMPTY
+        || (second != null && second.costsReplicas());
   }
 }

@@ -31,6 +31,12 @@ record LabFaults(Lab lab, Connections connections) {
       if [ -e "$dir/meta.properties" ]; then rm -r /root/disk; echo replaced; else rm -rf "$dir"; mv /root/disk "$dir"; fi
       """;
 
+  private static final String EMPTY =
+      """
+      systemctl stop kafka
+      for dir in $(sed -n 's/^log.dirs=//p' /etc/kafka/server.properties | tr , ' '); do find "$dir" -mindepth 1 -delete; done
+      """;
+
   private static final String FILL =
       """
       cp -a /etc/kafka /root/files
@@ -66,6 +72,8 @@ record LabFaults(Lab lab, Connections connections) {
       case NETWORK -> lab.disconnect(host);
       case WIPE -> lab.script("reimage", host).expectExit(0);
       case UNMOUNT -> lab.asRoot(host, UNMOUNT);
+      case EMPTY -> lab.asRoot(host, EMPTY);
+      case STOP -> lab.asRoot(host, "systemctl stop kafka");
       case FULL_DISK -> lab.asRoot(host, FILL);
       case FILE_EDIT ->
           lab.asRoot(host, "echo num.replica.fetchers=2 >>/etc/kafka/server.properties");
@@ -75,11 +83,21 @@ record LabFaults(Lab lab, Connections connections) {
         }
       }
     }
+    if (fault.second() != null) {
+      cause(fault.second());
+    }
   }
 
   void repair(Step step, RunResult result) throws InterruptedException {
-    String host = step.fault().host();
-    switch (step.fault().type()) {
+    for (Fault fault = step.fault(); fault != null; fault = fault.second()) {
+      repair(fault, step, result);
+    }
+    awaitIdleHosts();
+  }
+
+  private void repair(Fault fault, Step step, RunResult result) {
+    String host = fault.host();
+    switch (fault.type()) {
       case POWER -> lab.start(host);
       case NETWORK -> lab.reconnect(host);
       case LOSS -> {
@@ -88,15 +106,14 @@ record LabFaults(Lab lab, Connections connections) {
         lab.script("up").expectExit(0);
       }
       case UNMOUNT -> {
-        if (lab.asRoot(host, MOUNT).equals("replaced") && !step.runs("rebuild")) {
+        if (lab.asRoot(host, MOUNT).equals("replaced") && !step.runs("rebuild --host " + host)) {
           throw new Violation(
               Check.DATA, "the broker on " + host + " took an empty mount point for its data");
         }
       }
       case FULL_DISK -> lab.asRoot(host, FREE);
-      case KILL, WIPE, FILE_EDIT, TOPIC_EDIT -> {}
+      case KILL, WIPE, EMPTY, STOP, FILE_EDIT, TOPIC_EDIT -> {}
     }
-    awaitIdleHosts();
   }
 
   private void awaitIdleHosts() throws InterruptedException {

@@ -175,8 +175,9 @@ final class Operator {
   }
 
   private boolean promisesVerifiedCluster(Step step, RunResult result) {
-    if (result.faulted() && step.fault().event() > 0) {
-      // The fault may have come after the command's last look at the host.
+    if (result.faulted() && (step.fault().event() > 0 || step.fault().second() != null)) {
+      // The fault may have come after the command's last look at the host, and a repair of one host
+      // leaves the second one.
       return false;
     }
     if (step.runs("install")) {

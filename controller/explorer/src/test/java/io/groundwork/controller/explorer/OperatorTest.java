@@ -128,6 +128,32 @@ class OperatorTest {
   }
 
   @Test
+  void adviceThatSucceedsAndIsGivenAgainFails() {
+    String advice =
+        "{event: failed, advice: [{if: data-lost, steps: [run: [rebuild, --host, node2]]}]}";
+    cluster.answer("install", 3, advice);
+    cluster.answer("install", 3, advice);
+    fails(Check.ADVICE, "run: stop");
+  }
+
+  @Test
+  void theRepairOfOneHostLeavesASecondFaultToTheRecovery() throws Exception {
+    take(
+        "fault: {type: EMPTY, host: node2, second: {type: EMPTY, host: node3}}, run: rebuild --host node2");
+    cluster.answer(
+        "install",
+        3,
+        "{event: failed, advice: [{if: disk-unmounted, steps: [run: [start]]}, {if: data-lost, steps: [run: [rebuild, --host, node3]]}]}");
+    operator.finish();
+    assertThat(cluster.journal)
+        .startsWith(
+            "rebuild --host node2 with 384m",
+            "install with 384m",
+            "rebuild --host node3 with 384m",
+            "install with 384m");
+  }
+
+  @Test
   void aClusterWithoutAWayOutIsStuck() {
     IntStream.range(0, 20).forEach(each -> cluster.answer("install", 3, CHANGED));
     fails(Check.STUCK, NEW_HEAP);

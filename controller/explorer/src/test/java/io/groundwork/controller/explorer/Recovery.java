@@ -30,12 +30,16 @@ final class Recovery {
     Map<InventoryVersion, RunResult> failures = new LinkedHashMap<>();
     for (int round = 0; round < ROUNDS; round++) {
       for (InventoryVersion candidate : candidates) {
-        if (round > 0) {
-          followAdvice(candidate, failures.get(candidate));
-        }
+        boolean isFollowed = round > 0 && followAdvice(candidate, failures.get(candidate));
         RunResult install = run(candidate, "install");
         if (install.exit() == 0) {
           return new Installed(candidate, install);
+        }
+        if (isFollowed
+            && !install.remedies().isEmpty()
+            && install.remedies().equals(failures.get(candidate).remedies())) {
+          throw new Violation(
+              Check.ADVICE, install.remedies() + " succeeded, and is advised again by " + install);
         }
         failures.put(candidate, install);
       }
@@ -47,9 +51,17 @@ final class Recovery {
             .collect(Collectors.joining("\n", "no inventory can be installed\n", "")));
   }
 
-  private void followAdvice(InventoryVersion inventory, RunResult failure) throws IOException {
+  /** Returns whether every advised command has succeeded. A refused one may have a remedy. */
+  private boolean followAdvice(InventoryVersion inventory, RunResult failure) throws IOException {
+    boolean succeeded = true;
     for (String command : failure.advice()) {
-      run(inventory, command);
+      RunResult result = run(inventory, command);
+      if (result.exit() != 0) {
+        succeeded = false;
+        for (String remedy : result.remedies()) {
+          run(inventory, remedy);
+        }
+      }
     }
     if (!inventory.has("kafka-connect/connectors/sink") && failure.mentions("sink has failed")) {
       run(inventory, "remove --connector sink");
@@ -58,6 +70,7 @@ final class Recovery {
     if (interrupted != null && run(inventory, interrupted).exit() == 0) {
       interrupted = null;
     }
+    return succeeded;
   }
 
   private RunResult run(InventoryVersion inventory, String arguments) throws IOException {

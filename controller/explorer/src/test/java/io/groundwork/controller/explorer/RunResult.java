@@ -2,6 +2,9 @@ package io.groundwork.controller.explorer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.Violation.Check;
+import io.groundwork.controller.fixture.AdviceJson;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,6 +23,10 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
   private static final Pattern ADVICE =
       Pattern.compile(
           "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*)*)");
+
+  /** Power and disks have returned before a recovery, so what is still missing is lost. */
+  private static final Set<Premise> KNOWN =
+      Set.of(Premise.ALWAYS, Premise.DATA_LOST, Premise.REINSTALLED);
 
   private Stream<JsonNode> eventsOf(String kind) {
     return events.stream().filter(event -> event.path("event").asText().equals(kind));
@@ -65,11 +72,35 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
                         || Yaml.texts(change.path("starts")).contains(host));
   }
 
-  /** Returns the commands that the errors recommend. */
-  List<String> advice() {
+  /** Returns the commands of the remedies that apply, from the errors with typed advice. */
+  List<String> remedies() {
     return errors()
-        .flatMap(event -> ADVICE.matcher(event.toString()).results())
-        .map(match -> match.group(1).replaceAll(" -i \\S+", ""))
+        .flatMap(
+            event ->
+                AdviceJson.read(event).remedies().stream()
+                    .filter(each -> KNOWN.contains(each.premise()))
+                    .limit(1))
+        .flatMap(remedy -> remedy.steps().stream())
+        .flatMap(
+            step ->
+                step instanceof AdviceStep.RunCommand run
+                    ? Stream.of(String.join(" ", run.arguments()))
+                    : Stream.empty())
+        .flatMap(command -> commandsIn("groundwork " + command))
+        .toList();
+  }
+
+  private static Stream<String> commandsIn(String text) {
+    return ADVICE.matcher(text).results().map(match -> match.group(1).replaceAll(" -i \\S+", ""));
+  }
+
+  /** Returns the commands that the errors recommend, as remedies or only in their text. */
+  List<String> advice() {
+    return Stream.concat(
+            remedies().stream(),
+            errors()
+                .filter(event -> !event.has("advice"))
+                .flatMap(event -> commandsIn(event.toString())))
         .map(
             command ->
                 exit == 4

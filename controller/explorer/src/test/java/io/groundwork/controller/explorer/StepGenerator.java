@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,14 @@ final class StepGenerator {
   private static final List<Fault.Type> INTERRUPTIONS =
       List.of(
           Fault.Type.KILL, Fault.Type.KILL, Fault.Type.KILL, Fault.Type.POWER, Fault.Type.NETWORK);
+  private static final List<Fault.Type> SECOND_FAULTS =
+      List.of(
+          Fault.Type.POWER,
+          Fault.Type.NETWORK,
+          Fault.Type.STOP,
+          Fault.Type.UNMOUNT,
+          Fault.Type.EMPTY);
+  private static final Pattern FEW_REPLICAS = Pattern.compile("(\"replicas|factor)\":[12]\\b");
 
   /** Decides whether an inventory can be installed. */
   interface Review {
@@ -85,10 +94,36 @@ final class StepGenerator {
         && !run.matches("(plan|reinstall) .*")
         && random.nextInt(4) == 0) {
       // Most runs have few events, so early ones are more likely.
-      fault = new Fault(any(INTERRUPTIONS), any(HOSTS), 1 + random.nextInt(1 + random.nextInt(40)));
+      fault =
+          new Fault(
+              any(INTERRUPTIONS), any(HOSTS), 1 + random.nextInt(1 + random.nextInt(40)), null);
     }
-    return withValues(
-        new Step(kind.name(), edits(kind, kinds, present), fault, run, kind.then()), before.size());
+    Step step =
+        withValues(
+            new Step(kind.name(), edits(kind, kinds, present), fault, run, kind.then()),
+            before.size());
+    return kind.fault() != null && random.nextBoolean() ? withSecondFault(step, inventories) : step;
+  }
+
+  /** Two brokers lose their data only if a third has every message. */
+  private Step withSecondFault(Step step, List<InventoryVersion> inventories) {
+    Fault first = step.fault();
+    String host = any(HOSTS.stream().filter(each -> !each.equals(first.host())).toList());
+    boolean hasThreeReplicas =
+        inventories.stream()
+            .noneMatch(each -> FEW_REPLICAS.matcher(each.at("kafka").toString()).find());
+    Fault second =
+        any(
+            SECOND_FAULTS.stream()
+                .map(type -> new Fault(type, host, 0, null))
+                .filter(each -> hasThreeReplicas || !each.costsReplicas())
+                .toList());
+    return new Step(
+        step.kind(),
+        step.edits(),
+        new Fault(first.type(), first.host(), first.event(), second),
+        step.run(),
+        step.then());
   }
 
   private Step withValues(Step step, int stepsBefore) {

@@ -18,6 +18,7 @@ final class Violation extends RuntimeException {
     CONVERGENCE,
     REFUSAL,
     RESTARTS,
+    ADVICE,
     STUCK,
     FRESH_INSTALL,
     /** The explorer or its lab has failed. */
