@@ -58,6 +58,8 @@ class StockHardenedIT {
         .expectExit(0);
     HostsYaml inventory = forContainers(user.inventory());
     user.save(inventory);
+    // NFS's masked units do not count in a container, whose kernel cannot serve.
+    lab.asRoot("node1", "systemctl -q mask containerd.service");
     String before = lab.fingerprint("node1");
 
     List<JsonNode> errors =

@@ -17,6 +17,9 @@ import java.util.Map;
 final class Workstation {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
+  /** As a proxy, it keeps a download on this machine if init should choose a public URL. */
+  private static final String CLOSED_PORT = "http://127.0.0.1:1";
+
   private final Lab lab;
   private final Path home;
   private final List<String> sent = new ArrayList<>();
@@ -39,7 +42,7 @@ final class Workstation {
         Map.of(
             "GROUNDWORK_BUILD",
             "no",
-            "SSH_AUTH_SOCK",
+            "https_proxy", CLOSED_PORT, "SSH_AUTH_SOCK",
             "",
             "JAVA_TOOL_OPTIONS",
             "-Duser.home=" + home);
