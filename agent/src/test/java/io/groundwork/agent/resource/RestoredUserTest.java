@@ -11,6 +11,9 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +98,7 @@ class RestoredUserTest {
 
   @Test
   void aProgramKeepsItsCapabilities() throws IOException {
+    assumeTrue(Files.exists(Path.of("/sbin/setcap")), "needs the package libcap2-bin");
     machine.put("/usr/sbin/getcap", "");
     node.chmod("/usr/bin/chronyc", 0750);
     CheckedCommand.run(node, List.of("setcap", "cap_net_bind_service=p", "/usr/bin/chronyc"));
