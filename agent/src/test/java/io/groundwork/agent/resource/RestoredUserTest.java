@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveNode;
@@ -11,10 +12,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.system.CheckedCommand;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -34,10 +34,10 @@ class StockHardenedIT {
     String right = "SUDO_PASSWORD=$(<" + lab.directory().resolve("sudo-password") + ") ";
 
     user.run("SUDO_PASSWORD=mistyped " + init).expectExit(4);
-    assertThat(failedLogins()).isEqualTo("1");
+    assertOneWrongPassword();
     user.run(right + init).expectExit(0);
     user.run("SUDO_PASSWORD=mistyped ./groundwork install").expectExit(4);
-    assertThat(failedLogins()).isEqualTo("1");
+    assertOneWrongPassword();
 
     user.run(right + "./groundwork install").expectExit(0);
     user.sendAndRead("installed");
@@ -114,7 +114,8 @@ class StockHardenedIT {
     }
   }
 
-  private String failedLogins() {
-    return lab.asRoot("node1", "faillock --user vagrant | grep ' V$' | wc -l");
+  /** faillock also counts sudo's second prompt, which gets no answer. */
+  private void assertOneWrongPassword() {
+    assertThat(lab.asRoot("node1", "faillock --user vagrant | grep -c ' V$'")).isIn("1", "2");
   }
 }

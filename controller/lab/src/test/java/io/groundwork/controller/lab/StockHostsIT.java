@@ -68,6 +68,25 @@ class StockHostsIT {
     user.sendAndRead("admitted");
   }
 
+  @Test
+  void aNameThatAnEarlierReleaseShortenedIsRepairedOnlyOnRequest() throws IOException {
+    lab.up("1", "--family", "rpm", "--root-login");
+    Workstation user = new Workstation(lab, home);
+    user.run("./groundwork init --inspect --roles nfs root@" + user.hostsAndArchives())
+        .expectExit(0);
+    user.save(user.inventory().set("/hosts/node1/accept", "[nfs-server]"));
+    user.run("./groundwork install").expectExit(0);
+    lab.asRoot("node1", "sed -i 's/node1.lab.test node1/node1 node1.lab.test/' /etc/hosts");
+
+    assertThat(user.run("./groundwork install").expectExit(0).out())
+        .contains("canonical_name: node1.lab.test");
+    assertThat(lab.asRoot("node1", "hostname -f")).isEqualTo("node1");
+
+    user.save(user.inventory().set("/hosts/node1/baseline/canonical_name", "node1.lab.test"));
+    user.run("./groundwork install").expectExit(0);
+    assertThat(lab.asRoot("node1", "hostname -f")).isEqualTo("node1.lab.test");
+  }
+
   private void installRebootAndReinstall(String options) throws IOException {
     lab.up(
         "--family",

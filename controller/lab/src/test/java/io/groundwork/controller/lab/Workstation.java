@@ -42,7 +42,9 @@ final class Workstation {
         Map.of(
             "GROUNDWORK_BUILD",
             "no",
-            "https_proxy", CLOSED_PORT, "SSH_AUTH_SOCK",
+            "https_proxy",
+            CLOSED_PORT,
+            "SSH_AUTH_SOCK",
             "",
             "JAVA_TOOL_OPTIONS",
             "-Duser.home=" + home);
