@@ -119,6 +119,7 @@ final class KafkaHandlers {
         KafkaQuery.Reassignments.class,
         (q, time) -> RunningReassignments.read(admin(q.brokers()), time));
     table.on(KafkaQuery.Reassign.class, (q, time) -> KafkaMoves.reassign(q, time));
+    table.on(KafkaQuery.ElectSurvivors.class, (q, time) -> KafkaMoves.elect(q, time));
     table.on(KafkaQuery.ElectLeaders.class, (q, time) -> KafkaMoves.elect(q, time));
     table.on(
         KafkaQuery.ReturnLeaders.class,

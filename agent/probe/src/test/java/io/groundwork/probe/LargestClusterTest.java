@@ -144,7 +144,7 @@ class LargestClusterTest {
       out.sendLong(
           1,
           new TopicMeasurement(admin, time)
-              .read(new TopicQuery.Measure("", topics, Map.of(), QUERY_MILLIS)));
+              .read(new TopicQuery.Measure("", topics, Map.of(), false, QUERY_MILLIS)));
       MigrationAnswer.Names names = new ClusterContents(admin, time).names();
       out.sendLong(1, names);
       out.sendLong(

@@ -212,6 +212,15 @@ public sealed interface KafkaQuery<A extends Answer> extends NodeQuery<A>, NodeQ
       implements KafkaQuery<Answer.Text> {}
 
   /**
+   * Lets the first running replica of each partition lead, if it has no leader: an unclean
+   * election.
+   *
+   * @param brokers host:port by broker id
+   */
+  record ElectSurvivors(Map<String, String> brokers, List<PartitionMove> moves, int timeoutMillis)
+      implements KafkaQuery<Answer.Text> {}
+
+  /**
    * Gives brokers the next portion of the partitions that prefer them as leaders: as many as they
    * lead already, at least one. Answered when they lead all of them; until then it fails.
    *

@@ -18,11 +18,17 @@ public sealed interface TopicQuery<A extends Answer> extends NodeQuery<A>, NodeQ
       implements TopicQuery<TopicAnswer.Topics>, ReadOnly<TopicAnswer.Topics> {}
 
   /**
-   * Reads what topics hold, and who reads them. Fails if a partition has no leader.
+   * Reads what topics hold, and who reads them.
    *
    * @param ages for some of the topics, the age in milliseconds from which a message counts as old
+   * @param skipsOffline whether a partition without a leader is left out; otherwise the query fails
    */
-  record Measure(String brokers, List<String> names, Map<String, Long> ages, int timeoutMillis)
+  record Measure(
+      String brokers,
+      List<String> names,
+      Map<String, Long> ages,
+      boolean skipsOffline,
+      int timeoutMillis)
       implements TopicQuery<TopicAnswer.Contents>, ReadOnly<TopicAnswer.Contents> {}
 
   /**

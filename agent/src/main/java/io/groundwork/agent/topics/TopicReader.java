@@ -51,7 +51,12 @@ public record TopicReader(String brokers, QueryTarget cluster) {
   /** Reads what topics hold; see {@link TopicQuery.Measure}. */
   public Map<String, TopicContents> measure(List<String> names, Map<String, Long> ages)
       throws IOException {
-    return ask(new TopicQuery.Measure(brokers, names, ages, 2 * millis(names))).byName();
+    return ask(new TopicQuery.Measure(brokers, names, ages, false, 2 * millis(names))).byName();
+  }
+
+  /** Reads what the partitions with a leader hold. */
+  public Map<String, TopicContents> measureOnline(List<String> names) throws IOException {
+    return ask(new TopicQuery.Measure(brokers, names, Map.of(), true, 2 * millis(names))).byName();
   }
 
   /** Returns what the changes would delete, by topic; without the topics that lose nothing. */

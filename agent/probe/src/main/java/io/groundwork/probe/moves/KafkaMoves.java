@@ -47,11 +47,25 @@ public final class KafkaMoves {
 
   public static Answer.Text elect(KafkaQuery.ElectLeaders query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
+    return elect(ElectionType.PREFERRED, query.brokers(), query.moves(), deadline);
+  }
+
+  public static Answer.Text elect(KafkaQuery.ElectSurvivors query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    return elect(ElectionType.UNCLEAN, query.brokers(), query.moves(), deadline);
+  }
+
+  private static Answer.Text elect(
+      ElectionType type,
+      Map<String, String> brokers,
+      List<PartitionMove> moves,
+      QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
     Set<TopicPartition> partitions = new HashSet<>();
-    query.moves().forEach(each -> partitions.add(partition(each)));
-    String all = String.join(",", query.brokers().values());
+    moves.forEach(each -> partitions.add(partition(each)));
+    String all = String.join(",", brokers.values());
     try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline))) {
-      var asked = admin.electLeaders(ElectionType.PREFERRED, partitions).partitions();
+      var asked = admin.electLeaders(type, partitions).partitions();
       for (var each : AdminFutures.get(asked, "electing leaders", deadline).entrySet()) {
         Throwable failure = each.getValue().orElse(null);
         if (failure != null && !isNone(failure)) {

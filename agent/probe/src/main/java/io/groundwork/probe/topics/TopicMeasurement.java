@@ -44,7 +44,8 @@ public final class TopicMeasurement {
   public TopicAnswer.Contents read(TopicQuery.Measure query)
       throws UnansweredException, InterruptedException {
     List<TopicPartition> partitions = new ArrayList<>();
-    pages.topics(new TreeSet<>(query.names()), topic -> partitions.addAll(led(topic)));
+    pages.topics(
+        new TreeSet<>(query.names()), topic -> partitions.addAll(led(topic, query.skipsOffline())));
     Set<String> topics = Set.copyOf(query.names());
     ReplicaSizes sizes = ReplicaSizes.read(admin, leaders, topics, deadline);
     for (List<TopicPartition> page : AdminPages.split(partitions, PARTITIONS)) {
@@ -62,15 +63,18 @@ public final class TopicMeasurement {
     return new TopicAnswer.Contents(contents);
   }
 
-  private List<TopicPartition> led(TopicDescription topic) throws UnansweredException {
+  private List<TopicPartition> led(TopicDescription topic, boolean skipsOffline)
+      throws UnansweredException {
+    measured.put(topic.name(), new ArrayList<>());
     List<TopicPartition> partitions = new ArrayList<>();
     for (TopicPartitionInfo each : topic.partitions()) {
       TopicPartition partition = new TopicPartition(topic.name(), each.partition());
-      if (each.leader() == null || each.leader().id() < 0) {
+      if (each.leader() != null && each.leader().id() >= 0) {
+        partitions.add(partition);
+        leaders.add(each.leader().id());
+      } else if (!skipsOffline) {
         throw new UnansweredException("partition " + partition + " has no leader", false);
       }
-      partitions.add(partition);
-      leaders.add(each.leader().id());
     }
     return partitions;
   }

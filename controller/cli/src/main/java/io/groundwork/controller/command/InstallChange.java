@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageList;
 import io.groundwork.controller.engine.plan.ClusterPlan;
@@ -21,6 +22,14 @@ record InstallChange(ClusterPlan plan, StageList stages) implements IntendedChan
   static InstallChange of(RunContext context, PlanContext hosts, long throttle) {
     StageList stages = new StageList(context);
     return new InstallChange(stages.plan(hosts, throttle), stages);
+  }
+
+  @Override
+  public boolean isRepair() {
+    return plan.hasDrift()
+        && !stages.expects(Stage.Timing.TRANSITION)
+        && !stages.expects(Stage.Timing.MAINTENANCE)
+        && IntendedChange.super.isRepair();
   }
 
   @Override

@@ -171,7 +171,7 @@ public final class InstallCommand extends HostCommand {
     ChangeReview review =
         new ChangeReview(
             context, ChangingCommand.INSTALL, renamedFrom, new DataDecisions(lost, moved));
-    PlanContext reached = withSavedValues(preflight.prepareWithAbsentMembers(Access.CHANGE));
+    PlanContext reached = withSavedValues(preflight.prepareRepair(Access.CHANGE));
     preflight.reportVulnerabilities(reached);
     InstallChange change =
         preflight.observe(reached, hosts -> review.require(hosts, fit -> plan(context, fit)));
@@ -211,7 +211,8 @@ public final class InstallCommand extends HostCommand {
   /** Plans the changes, and refuses them if they are not those of the saved plan. */
   private InstallChange plan(RunContext context, PlanContext hosts) {
     InstallChange change = InstallChange.of(context, hosts, throttle);
-    if (savedPlan != null) {
+    // The review plans again if this is no repair.
+    if (savedPlan != null && (!hosts.isRepair() || change.isRepair())) {
       savedPlan.requireSame(context, change.plan());
     }
     return change;

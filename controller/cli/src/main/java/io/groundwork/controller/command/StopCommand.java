@@ -86,7 +86,7 @@ public final class StopCommand extends HostCommand {
   public void run(RunContext context) {
     PodNote.add(context);
     PlanContext planContext =
-        new Preflight(context).preparePlanContext(dryRun ? Access.STATUS : Access.STOP);
+        new Preflight(context).prepareRepair(dryRun ? Access.STATUS : Access.STOP);
     ChangeReview review = new ChangeReview(context, ChangingCommand.STOP);
     ClusterPlan plan = review.require(planContext, hosts -> plan(context, hosts)).plan();
     ClusterServices services = new ClusterServices(context, planContext);

@@ -33,6 +33,11 @@ public interface ClusteredComponent extends Component {
     return "its members change only together";
   }
 
+  /** Returns why not even a repair may go on without the unreachable members; null if it may. */
+  default @Nullable String repairBlockedBy(PlanContext planContext) {
+    return changeBlockedBy(planContext);
+  }
+
   /**
    * Returns read-only gates that must pass right before the services on these hosts are stopped
    * while those on other hosts keep serving. They check that the cluster can do without these

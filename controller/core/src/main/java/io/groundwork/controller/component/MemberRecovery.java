@@ -50,6 +50,11 @@ public interface MemberRecovery {
    */
   List<Gate> othersHealthyGates();
 
+  /** Returns those that a member needs to rejoin once it is down. Others may be damaged, too. */
+  default List<Gate> repairGates() {
+    return othersHealthyGates();
+  }
+
   /**
    * Returns gates that pass when the other members have registered that this one is gone. They are
    * checked right before the member is installed.
@@ -88,6 +93,11 @@ public interface MemberRecovery {
    * @param facts the machine's
    */
   List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries);
+
+  /** Returns the steps that keep what other members still have of the data with these names. */
+  default List<Step> salvageSteps(Facts facts, Set<String> lost) {
+    return List.of();
+  }
 
   /** Says what the others could not give back if the running member lost its disk now. */
   default Optional<String> soleData(NodeQueries nodeQueries) {

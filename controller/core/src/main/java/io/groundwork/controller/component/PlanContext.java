@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Holds everything that a component may use for planning: inventory, facts and archives. */
 public final class PlanContext {
@@ -23,12 +24,28 @@ public final class PlanContext {
   private final Set<String> unreachable;
   private final ResultCache results = new ResultCache();
 
+  /** Null unless the run is a repair. */
+  private final @Nullable Set<ClusterMember> leftDown;
+
+  /** The service of a component on a host. */
+  public record ClusterMember(String host, String component) {}
+
   /** Creates a context. It copies the collections, so that kept results stay true. */
   public PlanContext(
       Inventory inventory,
       Map<String, Facts> facts,
       Map<String, ArchiveFile> archives,
       Set<String> unreachable) {
+    this(inventory, facts, archives, unreachable, null);
+  }
+
+  private PlanContext(
+      Inventory inventory,
+      Map<String, Facts> facts,
+      Map<String, ArchiveFile> archives,
+      Set<String> unreachable,
+      @Nullable Set<ClusterMember> leftDown) {
+    this.leftDown = leftDown;
     this.inventory = inventory;
     this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     this.archives = Collections.unmodifiableMap(new LinkedHashMap<>(archives));
@@ -39,6 +56,33 @@ public final class PlanContext {
   public PlanContext(
       Inventory inventory, Map<String, Facts> facts, Map<String, ArchiveFile> archives) {
     this(inventory, facts, archives, Set.of());
+  }
+
+  /** Returns the context of a repair, which neither starts these stopped members nor needs them. */
+  public PlanContext forRepair(Set<ClusterMember> stopped) {
+    return new PlanContext(inventory, facts, archives, unreachable, Set.copyOf(stopped));
+  }
+
+  public PlanContext withFacts(Map<String, Facts> other) {
+    return new PlanContext(inventory, other, archives, unreachable, leftDown);
+  }
+
+  /** Checks whether the gates must pass without what only the members that are away can serve. */
+  public boolean isRepair() {
+    return leftDown != null;
+  }
+
+  /** Returns the hosts with a stopped member that the run does not start. */
+  public List<String> hostsLeftDown() {
+    return leftDown == null
+        ? List.of()
+        : leftDown.stream().map(ClusterMember::host).distinct().sorted().toList();
+  }
+
+  /** Checks whether the run goes on without a member: it is unreachable, or left down. */
+  public boolean isAway(Host host, String component) {
+    return isUnreachable(host)
+        || (leftDown != null && leftDown.contains(new ClusterMember(host.name(), component)));
   }
 
   public Inventory inventory() {

@@ -1,6 +1,9 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +128,13 @@ public interface RollingRestartPolicy {
 
   static Finding missingData(String host, String seen, String why, Advice advice) {
     return Finding.error(host, "data-gone", seen, why, advice);
+  }
+
+  /** Returns the ways to bring back the data of a stopped member. */
+  static Advice dataBack(String host, String directory) {
+    return Advice.when(
+            Premise.DISK_UNMOUNTED, HostTask.MOUNT_DISK.on(host, directory), AdviceStep.again())
+        .or(Premise.DATA_ELSEWHERE, HostTask.RESTORE_DATA.on(host, directory), AdviceStep.again());
   }
 
   /** Returns the finding as the verdict of a gate that stays closed. */

@@ -12,6 +12,7 @@ public final class HostOutcomes {
   private final Set<String> targetHosts = new TreeSet<>();
   private final Set<String> unreachable = new TreeSet<>();
   private final Set<String> blocked = new TreeSet<>();
+  private final Set<String> damaged = new TreeSet<>();
   private final Set<String> changed = new TreeSet<>();
   private final Set<String> unfinished = new TreeSet<>();
 
@@ -31,6 +32,11 @@ public final class HostOutcomes {
 
   public synchronized void markBlocked(String host) {
     blocked.add(host);
+  }
+
+  /** Keeps the host from counting as complete, whatever the run does there. */
+  public synchronized void markDamaged(String host) {
+    damaged.add(host);
   }
 
   /** Records that something was changed on the host, or that a change was attempted. */
@@ -57,7 +63,7 @@ public final class HostOutcomes {
       if (unreachable.contains(host)) {
         continue;
       }
-      if (!unfinished.contains(host)) {
+      if (!unfinished.contains(host) && !damaged.contains(host)) {
         complete.add(host);
       } else if (changed.contains(host)) {
         partial.add(host);

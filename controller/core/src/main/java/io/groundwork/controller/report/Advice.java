@@ -22,6 +22,8 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     REINSTALLED("If the machine was reinstalled, "),
     DISK_UNMOUNTED("If a disk is not mounted, "),
     DISK_REPAIRED("Once the disk has room and can be written, "),
+    NEW_HOST("If the host is new, "),
+    CLUSTER_GIVEN_UP("To start again without any data, "),
     DISK_DEAD("If the disk is dead, "),
     DATA_ELSEWHERE("If the data is in another place, "),
     DATA_COPIED("If you have copied the data there, "),

@@ -5,6 +5,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.report.Runbook;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown if a host cannot be connected, or its connection is lost. */
 public class SessionException extends FailureException {
@@ -68,19 +69,29 @@ public class SessionException extends FailureException {
 
     private static final long serialVersionUID = 1L;
 
+    private final transient @Nullable UnreadablePath path;
+
     public DiskException(String host, String what, String why) {
       super(host, what, why, NEXT_STEP);
+      this.path = null;
     }
 
     public DiskException(String host, UnreadablePath path) {
-      this(
+      super(
           host,
           switch (path.cause()) {
             case DEAD -> DISK_ERRORS;
             case HANGING -> "a file system hangs";
             case OTHER -> "a path cannot be read";
           },
-          path.why());
+          path.why(),
+          NEXT_STEP);
+      this.path = path;
+    }
+
+    /** Checks whether it is the disk of this directory that returns errors. */
+    public boolean isDead(String directory) {
+      return path != null && path.cause() == UnreadablePath.Cause.DEAD && path.isIn(directory);
     }
   }
 

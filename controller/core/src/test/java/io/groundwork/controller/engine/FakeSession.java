@@ -42,7 +42,7 @@ import java.util.function.Function;
  * Simulates a node: a map holds its drift, applying a resource removes the entry, and every action
  * is recorded in a journal. Requests that a test has not prepared are refused.
  */
-public final class FakeSession implements Session {
+public class FakeSession implements Session {
   private static final String ADDRESS = "10.0.0.1";
   final String name;
   public final Map<String, Drift> drift = new HashMap<>();

@@ -1,5 +1,8 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
@@ -66,15 +69,18 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
         keys.known().isEmpty()
             ? keys.file() + " contains no key of this host"
             : keys.file() + " contains " + list(keys.known());
-    return failed(
+    Advice advice = Advice.when(Premise.REINSTALLED, AdviceStep.again("--host-key", "FINGERPRINT"));
+    return new Event.Failed(
+        host.name(),
         keys.known().isEmpty() ? "host key unknown" : "host key changed",
         keys.place() + " presented " + list(keys.presented()) + "; " + known,
         "Nothing was changed. Read the fingerprints on the machine's console ("
             + onConsole()
             + "). If one of them matches a presented key, run: "
             + command()
-            + ", with the fingerprint from the console. If none matches, the connection may be"
-            + " intercepted.");
+            + ", with the fingerprint from the console. If none matches, the connection may be intercepted.",
+        ExitCodes.UNREACHABLE,
+        advice);
   }
 
   /**

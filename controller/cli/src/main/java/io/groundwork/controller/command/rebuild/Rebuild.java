@@ -21,6 +21,12 @@ record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway) implements
     return !isAway && (!plan.hasDrift() || serves(component -> true));
   }
 
+  /** It changes one host, whose own gates say what it needs of the others. */
+  @Override
+  public boolean isRepair() {
+    return true;
+  }
+
   @Override
   public List<Finding> ownFindings() {
     boolean isBroker =

@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
@@ -49,25 +48,18 @@ final class RebuildHost {
   private final Host host;
   private final List<MemberRecovery> recoveries;
   private final RebuildOptions options;
-  private final BiConsumer<RunContext, List<MemberRecovery>> healthCheck;
+
   private boolean isInRound;
 
   /**
    * @param context a context whose inventory contains the host's ids
-   * @param healthCheck checks whether the cluster can do without the host, and aborts the run if
-   *     not
    */
   RebuildHost(
-      RunContext context,
-      Host host,
-      List<MemberRecovery> recoveries,
-      RebuildOptions options,
-      BiConsumer<RunContext, List<MemberRecovery>> healthCheck) {
+      RunContext context, Host host, List<MemberRecovery> recoveries, RebuildOptions options) {
     this.context = context;
     this.host = host;
     this.recoveries = recoveries;
     this.options = options;
-    this.healthCheck = healthCheck;
   }
 
   /**
@@ -79,19 +71,24 @@ final class RebuildHost {
   }
 
   void run(ChangeReview review, Map<String, Facts> facts) {
-    run(review, new Preflight(context).preparePlanContext(inOrder(facts)));
+    PlanContext hosts = new Preflight(context).prepareRepair(inOrder(facts));
+    if (!hosts.facts().containsKey(host.name())) {
+      throw new RunAbortedException("a member of its cluster cannot be reached");
+    }
+    run(review, hosts);
   }
 
-  private void run(ChangeReview review, PlanContext planContext) {
+  private void run(ChangeReview review, PlanContext reached) {
     Rebuild rebuild =
         review.require(
-            planContext,
+            reached,
             hosts ->
                 new Rebuild(
                     new Planner(context).plan(phases(hosts), hosts),
                     !options.acceptedLosses().isEmpty(),
                     isInRound || recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
     ClusterPlan plan = rebuild.plan();
+    PlanContext planContext = plan.planContext();
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
         .forEach(context.hostOutcomes()::markComplete);
@@ -116,7 +113,7 @@ final class RebuildHost {
             .filter(
                 r -> r.isAway(planContext.facts(host)) || !rebuild.serves(r.component()::equals))
             .toList();
-    healthCheck.accept(context, away);
+    new OtherMembers(context, planContext, host.name()).require(away);
     Optional<Phase> mounts = MountStage.phase(planContext, Set.of(host.name()));
     if (mounts.isPresent()) {
       mountFirst(review, plan, mounts.get());
@@ -148,6 +145,9 @@ final class RebuildHost {
     former.deregister(gateRunner);
     requireLossesAccepted(away, planContext);
     context.cancellation().throwIfCancelled();
+    away.forEach(
+        each ->
+            gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
     review.forgetData(lost.all());
     keys.record();
     new StageRunner(context, gateRunner.withTimeouts(this::timeout))

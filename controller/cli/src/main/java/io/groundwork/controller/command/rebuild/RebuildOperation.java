@@ -12,7 +12,6 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
-import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -30,13 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a reinstalled machine back into its cluster: checks that the other members are healthy
- * without it, accepts its new host key on proof, restores its old ids, keeps the data that
- * survived, and waits until the rest has been copied. The other hosts change only to lock its old
- * key out.
+ * Brings a reinstalled machine back into its cluster: checks that the other members can give it its
+ * data, accepts its new host key on proof, restores its old ids, keeps the data that survived, and
+ * waits until the rest has been copied. The other hosts change only to lock its old key out.
  *
  * <p>The new host key is accepted, and the machine is logged in to, only after the checks of the
  * other members have passed. Nothing on the machine changes while data that only it had would be
@@ -89,9 +88,8 @@ public final class RebuildOperation implements Operation {
     Comparison compared = keys.compare(host);
     proof.refusal(compared).ifPresent(context::refuse);
     Inventory others = all.filter(other -> !other.name().equals(name));
-    Map<String, Facts> facts = new LinkedHashMap<>(others(context, others));
-    PlanContext rest =
-        new Preflight(context.withInventory(others)).preparePlanContext(Map.copyOf(facts));
+    Map<String, Facts> facts = new LinkedHashMap<>(connect(context, others).facts());
+    PlanContext rest = new Preflight(context.withInventory(others)).withOthersUnreachable(facts);
     ChangeReview review =
         new ChangeReview(context, ChangingCommand.REBUILD)
             .actingOn(new Target(Set.of(name), context.selectedComponents(), false));
@@ -99,13 +97,16 @@ public final class RebuildOperation implements Operation {
     PendingStages steps = new PendingStages(context.withInventory(others), rest);
     Optional<HostKeys.Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
+      requireNotBlocked(context, rest);
       steps.requireRebuildable(Facts.NONE);
       FormerMembership.requireRecoverable(
           context, name, recoveries(context, all, rest, host), Facts.NONE);
-      requireOthersHealthy(context, recoveries(context, all, rest, host));
+      Set<String> absent = new TreeSet<>(rest.unreachable());
+      absent.add(name);
+      PlanContext whole = new PlanContext(all, facts, rest.archives(), absent);
+      new OtherMembers(context, whole, name).require(recoveries(context, all, rest, host));
       if (options.dryRun()) {
-        reportWithoutLogin(
-            context, review, new PlanContext(all, facts, rest.archives(), Set.of(name)));
+        reportWithoutLogin(context, review, whole);
         return;
       }
       accept(context, host, fresh.get());
@@ -121,8 +122,7 @@ public final class RebuildOperation implements Operation {
             context.withInventory(all.with(known)),
             known,
             recoveries(context, all, rest, known),
-            options,
-            this::requireOthersHealthy)
+            options)
         .run(review, facts);
   }
 
@@ -152,16 +152,15 @@ public final class RebuildOperation implements Operation {
     return host;
   }
 
-  private Map<String, Facts> others(RunContext context, Inventory others) {
-    PlanContext reached = connect(context, others);
-    Map<String, String> stopped =
+  /** Keeps the old host key if the cluster cannot be repaired without its unreachable members. */
+  private void requireNotBlocked(RunContext context, PlanContext rest) {
+    ClusterMembers members =
         new ClusterMembers(
-                context.runInputs().inventory(), context.runInputs().components().values())
-            .blockedHosts(reached.unreachable());
-    if (stopped.containsKey(name)) {
+            context.runInputs().inventory(), context.runInputs().components().values());
+    if (members.blockedHosts(rest.unreachable()).containsKey(name)
+        && !new Preflight(context).prepareRepair(rest.facts()).unreachable().contains(name)) {
       throw new RunAbortedException("a member of its cluster cannot be reached");
     }
-    return reached.facts();
   }
 
   private Map<String, Facts> own(RunContext context, Inventory all) {
@@ -209,28 +208,9 @@ public final class RebuildOperation implements Operation {
             context.withInventory(all.inventory().with(host)),
             host,
             recoveries(context, all, host),
-            options,
-            this::requireOthersHealthy)
+            options)
         .inRound()
         .run(review, all.facts());
-  }
-
-  private void requireOthersHealthy(RunContext context, List<MemberRecovery> recoveries) {
-    boolean open =
-        new GateRunner(context)
-            .findClosedGates(
-                recoveries.stream()
-                    .flatMap(memberRecovery -> memberRecovery.othersHealthyGates().stream())
-                    .toList())
-            .isEmpty();
-    if (!open) {
-      throw context.refuse(
-          name,
-          "not rebuilt",
-          "the cluster cannot do without this host now, see the closed gates above",
-          "Nothing was changed. Repair the other members first ('groundwork verify' shows what is"
-              + " wrong), then run this command again.");
-    }
   }
 
   private void accept(RunContext context, Host host, HostKeys.Key key) {

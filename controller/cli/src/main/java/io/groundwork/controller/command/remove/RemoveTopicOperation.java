@@ -54,8 +54,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     requireUserTopic();
     PlanContext planContext =
         new Preflight(context).connect(dryRun ? Access.VERIFY : Access.CHANGE);
-    if (!planContext.unreachable().isEmpty()) {
-      throw new RunAbortedException("some hosts cannot be reached");
+    if (!planContext.unreachable().isEmpty() && planContext.hostsWith(Broker.NAME).isEmpty()) {
+      throw new RunAbortedException("no broker can be reached");
     }
     ChangeReview review = new ChangeReview(context, ChangingCommand.REMOVE_TOPIC);
     review.require(planContext, hosts -> new IntendedChange.InCluster(hosts, true));
@@ -72,8 +72,10 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     try {
       TopicReader reader = ClusterTopics.reader(brokers, context.sessionPool());
       TopicAnswer.Topics topics = reader.locate(List.of(topic));
-      if (topics.byName().containsKey(topic)) {
+      TopicState state = topics.byName().get(topic);
+      if (state != null) {
         requireNoUnlistedOwner(context, planContext, brokers);
+        new TopicRemoval(brokers, topic).offlinePartitions(state).ifPresent(context::report);
         remove(context, review, brokers, reader);
       } else {
         reportMissing(context, topics.others());
@@ -175,7 +177,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
   }
 
   private TopicContents measure(TopicReader reader) throws IOException {
-    TopicContents contents = reader.measure(List.of(topic), Map.of()).get(topic);
+    TopicContents contents = reader.measureOnline(List.of(topic)).get(topic);
     if (contents == null) {
       throw new IOException("it has just been deleted");
     }

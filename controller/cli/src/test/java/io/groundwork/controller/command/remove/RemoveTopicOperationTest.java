@@ -136,4 +136,12 @@ class RemoveTopicOperationTest {
     assertThat(remove("former", false, UserConsent.GIVEN)).isZero();
     assertThat(notes()).singleElement().asString().startsWith("nothing to do");
   }
+
+  @Test
+  void aTopicIsDeletedWhileAHostIsDead() {
+    scenario.nodes.get("node1").unreachable = "no route";
+
+    assertThat(remove("clicks", false, UserConsent.GIVEN)).isEqualTo(4);
+    assertThat(kafka.topics).isEmpty();
+  }
 }

@@ -23,6 +23,13 @@ final class ChangeableHosts {
   private final RunInputs runInputs;
   private final ClusterMembers clusterMembers;
 
+  /** What a cluster may do without its unreachable members, if its components allow it. */
+  enum Absence {
+    NO_CHANGE,
+    PLANNED_CHANGE,
+    REPAIR
+  }
+
   ChangeableHosts(RunContext context) {
     this.context = context;
     this.runInputs = context.runInputs();
@@ -34,12 +41,10 @@ final class ChangeableHosts {
    * Returns a plan context without the hosts that must not change, and reports these.
    *
    * @param reached the facts of all reachable hosts, and the names of the others
-   * @param allowsAbsence whether a cluster may change without members that cannot be reached, if
-   *     its components allow it; these then count as unreachable members in the plan context
    */
-  PlanContext select(
-      PlanContext reached, Map<String, ArchiveFile> archives, boolean allowsAbsence) {
-    Map<String, String> obstacles = allowsAbsence ? obstacles(reached) : Map.of();
+  PlanContext select(PlanContext reached, Map<String, ArchiveFile> archives, Absence absence) {
+    boolean allowsAbsence = absence != Absence.NO_CHANGE;
+    Map<String, String> obstacles = allowsAbsence ? obstacles(reached, absence) : Map.of();
     Set<String> absent = new TreeSet<>();
     Set<String> blocking = new TreeSet<>();
     for (String host : reached.unreachable()) {
@@ -82,7 +87,7 @@ final class ChangeableHosts {
   }
 
   /** Returns why clusters must not change without their unreachable members, by cluster. */
-  private Map<String, String> obstacles(PlanContext reached) {
+  private Map<String, String> obstacles(PlanContext reached, Absence absence) {
     Map<String, String> obstacles = new LinkedHashMap<>();
     for (Component component : runInputs.components().values()) {
       String cluster = ClusteredComponent.clusterOf(component, runInputs.inventory());
@@ -90,7 +95,11 @@ final class ChangeableHosts {
           cluster != null
               && clusterMembers.members(cluster).stream().anyMatch(reached.unreachable()::contains);
       if (lacksMembers && !runInputs.inventory().with(component.schema().name()).isEmpty()) {
-        String why = ((ClusteredComponent) component).changeBlockedBy(reached);
+        ClusteredComponent clustered = (ClusteredComponent) component;
+        String why =
+            absence == Absence.REPAIR
+                ? clustered.repairBlockedBy(reached)
+                : clustered.changeBlockedBy(reached);
         if (why != null) {
           obstacles.putIfAbsent(cluster, why);
         }

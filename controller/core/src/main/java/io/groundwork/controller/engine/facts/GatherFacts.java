@@ -35,9 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +51,9 @@ final class GatherFacts {
   private final RunInputs runInputs;
   private final Access access;
   private final HostLocks hostLocks;
+
+  /** Reported once the other hosts have shown whether these are installed. */
+  private final Map<String, SessionException> failures = new ConcurrentHashMap<>();
 
   private record HostResult(String host, @Nullable Facts facts) {}
 
@@ -76,15 +79,18 @@ final class GatherFacts {
     }
     context.cancellation().onCancel(() -> arrivals.forEach(arrival -> arrival.cancel(true)));
     Map<String, Facts> facts = new LinkedHashMap<>();
-    Set<String> unreachable = new TreeSet<>();
-    for (HostResult hostResult : HostExecutor.awaitAll(arrivals)) {
-      if (hostResult.facts() == null) {
-        unreachable.add(hostResult.host());
-      } else {
-        facts.put(hostResult.host(), hostResult.facts());
+    try {
+      for (HostResult hostResult : HostExecutor.awaitAll(arrivals)) {
+        if (hostResult.facts() != null) {
+          facts.put(hostResult.host(), hostResult.facts());
+        }
       }
+    } finally {
+      new AbsenceReport(context, new PlanContext(runInputs.inventory(), facts, Map.of()))
+          .report(failures);
     }
-    return new PlanContext(runInputs.inventory(), facts, Map.of(), unreachable);
+    return new PlanContext(
+        runInputs.inventory(), facts, Map.of(), new TreeSet<>(failures.keySet()));
   }
 
   /** Gathers the facts of hosts again over their open connections. */
@@ -102,8 +108,7 @@ final class GatherFacts {
     for (HostResult hostResult : HostExecutor.awaitAll(arrivals)) {
       facts.put(hostResult.host(), Objects.requireNonNull(hostResult.facts()));
     }
-    return new PlanContext(
-        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+    return planContext.withFacts(facts);
   }
 
   private HostResult gatherFacts(Host host, Session session) {
@@ -177,7 +182,7 @@ final class GatherFacts {
       runInputs.events().add(e.failure());
       throw new RunAbortedException("locked");
     } catch (SessionException e) {
-      runInputs.events().add(e.failure());
+      failures.put(name, e);
       context.sessionPool().drop(name, e, context.executor());
       return new HostResult(name, null);
     }

@@ -21,8 +21,7 @@ public final class Preflight {
   private final RunContext context;
   private final RunInputs runInputs;
 
-  /** Whether clusters may change without members that cannot be reached. */
-  private boolean allowsAbsence;
+  private ChangeableHosts.Absence absence = ChangeableHosts.Absence.NO_CHANGE;
 
   /** How a run uses the hosts. */
   public enum Access {
@@ -85,7 +84,7 @@ public final class Preflight {
 
     ChangeableHosts changeableHosts = new ChangeableHosts(context);
     PlanContext planContext =
-        changeableHosts.select(reached, archives.finish(reached.facts().keySet()), allowsAbsence);
+        changeableHosts.select(reached, archives.finish(reached.facts().keySet()), absence);
     changeableHosts.reportAbsent(planContext.unreachable());
     return planContext;
   }
@@ -115,8 +114,34 @@ public final class Preflight {
    * can change without their unreachable members.
    */
   public PlanContext prepareWithAbsentMembers(Access access) {
-    allowsAbsence = true;
+    absence = ChangeableHosts.Absence.PLANNED_CHANGE;
     return preparePlanContext(access);
+  }
+
+  /** Prepares a change that may be a repair. If it is none, the review narrows the hosts. */
+  public PlanContext prepareRepair(Access access) {
+    absence = ChangeableHosts.Absence.REPAIR;
+    return preparePlanContext(access);
+  }
+
+  /** Prepares a repair of hosts whose facts are known. All others count as unreachable. */
+  public PlanContext prepareRepair(Map<String, Facts> facts) {
+    PlanContext reached = withOthersUnreachable(facts);
+    return new ChangeableHosts(context)
+        .select(reached, reached.archives(), ChangeableHosts.Absence.REPAIR);
+  }
+
+  /** Resolves the archives, and counts every host without facts as an unreachable member. */
+  public PlanContext withOthersUnreachable(Map<String, Facts> facts) {
+    Set<String> others = new TreeSet<>(runInputs.inventory().hosts().keySet());
+    others.removeAll(facts.keySet());
+    return without(preparePlanContext(facts), others);
+  }
+
+  /** Leaves out the clusters that only a repair may change without their unreachable members. */
+  public PlanContext narrowToPlannedChange(PlanContext hosts) {
+    return new ChangeableHosts(context)
+        .select(hosts, hosts.archives(), ChangeableHosts.Absence.PLANNED_CHANGE);
   }
 
   /** Continues with a host that has rebooted, over a new session, and takes its lock again. */
@@ -161,7 +186,7 @@ public final class Preflight {
   private PlanContext withoutLostHosts(PlanContext planContext, Set<String> lost) {
     ChangeableHosts changeableHosts = new ChangeableHosts(context);
     PlanContext rest =
-        changeableHosts.select(without(planContext, lost), planContext.archives(), allowsAbsence);
+        changeableHosts.select(without(planContext, lost), planContext.archives(), absence);
     Set<String> absent = new TreeSet<>(lost);
     absent.retainAll(rest.unreachable());
     changeableHosts.reportAbsent(absent);

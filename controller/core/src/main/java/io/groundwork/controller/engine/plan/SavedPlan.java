@@ -146,8 +146,7 @@ public final class SavedPlan {
               ? each.with(RANDOM, random.with(value))
               : each;
         });
-    return new PlanContext(
-        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+    return planContext.withFacts(facts);
   }
 
   /**

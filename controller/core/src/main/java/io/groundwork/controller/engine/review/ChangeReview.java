@@ -5,6 +5,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
@@ -14,9 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,7 @@ public final class ChangeReview {
   private final RunContext context;
   private final ChangingCommand command;
   private final ClusterRecords records;
+  private final DataDecisions decisions;
   private final DataReview dataReview;
   private final ReviewRounds rounds;
   private final Map<String, Facts> identified = new HashMap<>();
@@ -53,6 +57,7 @@ public final class ChangeReview {
       DataDecisions decisions) {
     this.context = context;
     this.command = command;
+    this.decisions = decisions;
     this.records = new ClusterRecords(context, formerName);
     this.dataReview = new DataReview(context, decisions);
     this.rounds = new ReviewRounds(context, command, records, dataReview, identified);
@@ -81,7 +86,7 @@ public final class ChangeReview {
     if (!identified.keySet().containsAll(hosts.facts().keySet())) {
       identified.putAll(hosts.facts());
       try {
-        rounds.stopAtError(Round.IDENTITY, hosts, target);
+        rounds.stopAtError(Round.IDENTITY, hosts, target, event -> false);
       } catch (RunAbortedException e) {
         warnIfOlder(hosts, null);
         if (Exemptions.reason(command, ReviewCheck.DATA).isEmpty()) {
@@ -110,7 +115,7 @@ public final class ChangeReview {
    * @throws RunAbortedException if there is an error; the findings have been reported
    */
   public <C extends IntendedChange> C require(PlanContext hosts, Function<PlanContext, C> planner) {
-    C change = show(hosts, planner);
+    C change = review(hosts, planner, new Preflight(context)::narrowToPlannedChange);
     if (passed == null) {
       throw new RunAbortedException("the review has found errors");
     }
@@ -119,20 +124,74 @@ public final class ChangeReview {
 
   /** Does the same, but returns a plan that is refused, too, so that it can be shown. */
   public <C extends IntendedChange> C show(PlanContext hosts, Function<PlanContext, C> planner) {
+    return review(hosts, planner, UnaryOperator.identity());
+  }
+
+  /**
+   * @param narrow leaves out the hosts that only a repair may change
+   */
+  private <C extends IntendedChange> C review(
+      PlanContext hosts, Function<PlanContext, C> planner, UnaryOperator<PlanContext> narrow) {
     passed = null;
     identify(hosts);
-
+    RepairScope repair =
+        command.bringsMembersBack()
+            ? new RepairScope(
+                new StoppedMembers(context.withInventory(hosts.inventory()), hosts),
+                command,
+                target,
+                decisions)
+            : null;
     C change;
     try {
-      rounds.stopAtError(Round.HOSTS, hosts, target);
-      change = planner.apply(hosts);
+      if (repair == null) {
+        rounds.stopAtError(Round.HOSTS, hosts, target, event -> false);
+        change = planner.apply(hosts);
+      } else {
+        change =
+            planRepair(hosts, planner, repair).orElseGet(() -> planner.apply(narrow.apply(hosts)));
+      }
     } catch (RunAbortedException e) {
       warnIfOlder(hosts, null);
       throw e;
     }
     warnIfOlder(hosts, change);
-    passed = rounds.checkPlan(change, target) ? change : null;
+    if (repair != null && change.plan().planContext().isRepair()) {
+      passed = rounds.checkPlan(change, target, repair::setsAside) ? change : null;
+      repair.remainingDamage().stream().filter(warned::add).forEach(this::reportDamage);
+    } else {
+      passed = rounds.checkPlan(change, target, event -> false) ? change : null;
+    }
     return change;
+  }
+
+  /** Checks the hosts. Returns the change if the cluster is damaged, and the change is a repair. */
+  private <C extends IntendedChange> Optional<C> planRepair(
+      PlanContext hosts, Function<PlanContext, C> planner, RepairScope repair) {
+    try {
+      rounds.stopAtError(Round.HOSTS, hosts, target, repair::setsAside);
+    } catch (RunAbortedException e) {
+      context.report(repair.refusals());
+      throw e;
+    }
+    if (!repair.isEmpty() || !hosts.unreachable().isEmpty()) {
+      C change = planner.apply(hosts.forRepair(repair.leftDown()));
+      // With nothing else to do, the review of the whole change says what the missing data costs.
+      boolean isFutile =
+          change.isEmpty() && hosts.unreachable().isEmpty() && repair.lacksOnlyData();
+      if (change.isRepair() && !isFutile) {
+        return Optional.of(change);
+      }
+    }
+    context.stopAtError(repair.refusals());
+    return Optional.empty();
+  }
+
+  private void reportDamage(Finding damage) {
+    context.report(damage);
+    if (RunContext.isError(damage)) {
+      context.hostOutcomes().markDamaged(Objects.requireNonNull(damage.host()));
+    }
   }
 
   /**

@@ -20,9 +20,15 @@ final class ChangedFiles {
         .forEach(
             (host, items) ->
                 items.stream()
-                    .filter(item -> differs(item, items))
+                    .filter(item -> differs(item, items) && !staysDown(plan, host))
                     .forEach(item -> findings.add(finding(host, item))));
     return findings;
+  }
+
+  /** A reinstalled host also lacks its JDK, which no service of this run reads. */
+  private static boolean staysDown(ClusterPlan plan, String host) {
+    return plan.planContext().hostsLeftDown().contains(host)
+        && plan.items(host).stream().noneMatch(item -> item.resource() instanceof Service);
   }
 
   private static boolean differs(Item item, List<Item> all) {

@@ -29,4 +29,9 @@ public enum ChangingCommand {
   boolean appliesInventory() {
     return this == INSTALL || this == REMOVE_HOST || this == REMOVE_DEAD_HOST || this == REBUILD;
   }
+
+  /** Checks whether it is meant to start members, so that its change may be a repair. */
+  boolean bringsMembersBack() {
+    return this == INSTALL || this == START || this == REBUILD;
+  }
 }

@@ -52,11 +52,13 @@ public record ComponentChecks(RunContext context) {
 
   /** Checks the inventory against the facts of the machines. */
   List<Finding> requirements(PlanContext hosts) {
+    return components().stream().flatMap(each -> requirements(hosts, each).stream()).toList();
+  }
+
+  List<Finding> requirements(PlanContext hosts, Component component) {
     Findings findings = new Findings(this::isFixedByInstall);
-    for (Component component : components()) {
-      if (!hosts.hostsWith(component.schema().name()).isEmpty()) {
-        component.preflight(hosts, findings);
-      }
+    if (!hosts.hostsWith(component.schema().name()).isEmpty()) {
+      component.preflight(hosts, findings);
     }
     return findings.all();
   }

@@ -81,6 +81,7 @@ final class DataRecords {
           new RecordedData(
               declared.stream()
                   .filter(each -> isInService(each, data))
+                  .filter(each -> !plan.planContext().isAway(host, each.component()))
                   .filter(each -> !awaitsDisk(plan, host, each.directory().path()))
                   .toList(),
               paths(data, isDropped.and(waits.negate())),

@@ -1,5 +1,7 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.resource.DataDisk;
+import io.groundwork.agent.resource.ExistingDisk;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
@@ -31,6 +33,24 @@ public interface IntendedChange {
   /** Checks whether there is nothing to do. The checks that take time are skipped then. */
   default boolean isEmpty() {
     return !plan().hasDrift() && !inventoryPlan().hasDrift();
+  }
+
+  /**
+   * Checks whether the change makes nothing worse, and so needs no healthy cluster. It restarts no
+   * service, and starts only members whose files are in place. It gives no disk to a member that
+   * stays down: a blank one would pass for the one with the data.
+   */
+  default boolean isRepair() {
+    PlanContext hosts = plan().planContext();
+    return ChangedFiles.findings(inventoryPlan()).isEmpty()
+        && plan()
+            .drifted()
+            .noneMatch(
+                item ->
+                    item.observation().drift().needsRestart()
+                        || ((item.resource() instanceof DataDisk
+                                || item.resource() instanceof ExistingDisk)
+                            && hosts.hostsLeftDown().contains(item.hostPhase().host())));
   }
 
   /** Returns the members that would start without their data, after the command's preparations. */

@@ -171,6 +171,7 @@ final class OlderInventory {
   private boolean isCompleteInstall(ClusterPlan plan) {
     return command == ChangingCommand.INSTALL
         && plan.planContext().unreachable().isEmpty()
+        && plan.planContext().hostsLeftDown().isEmpty()
         && context.changeableHosts().containsAll(byHost.keySet())
         && context.selectedComponents().containsAll(context.runInputs().components().keySet());
   }

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs the checks of a {@link ChangeReview}, and collects what they add to its question. */
@@ -51,12 +52,12 @@ final class ReviewRounds {
   }
 
   /** Reports the findings about a change, and returns whether it has no error. */
-  boolean checkPlan(IntendedChange change, Target target) {
+  boolean checkPlan(IntendedChange change, Target target, Predicate<Event> setsAside) {
     losses.clear();
     outages.clear();
     boolean passes = context.report(change.ownFindings());
     for (ReviewCheck check : checks(Round.PLAN)) {
-      boolean isMet = context.report(run(check, change, target));
+      boolean isMet = report(run(check, change, target), setsAside);
       passes &= isMet;
       if (!isMet && check == ReviewCheck.DATA) {
         // The later checks would advise an install, which cannot bring data back.
@@ -72,9 +73,9 @@ final class ReviewRounds {
   }
 
   /** Runs a round that needs no plan, and ends the run at its first error. */
-  void stopAtError(Round round, PlanContext hosts, Target target) {
+  void stopAtError(Round round, PlanContext hosts, Target target, Predicate<Event> setsAside) {
     for (ReviewCheck check : checks(round)) {
-      if (!context.report(run(check, new IntendedChange.InCluster(hosts, false), target))) {
+      if (!report(run(check, new IntendedChange.InCluster(hosts, false), target), setsAside)) {
         if (check == ReviewCheck.REQUIREMENTS
             && command == ChangingCommand.INSTALL
             && hosts.facts().values().stream().anyMatch(facts -> ClusterRecord.of(facts) == null)) {
@@ -86,6 +87,10 @@ final class ReviewRounds {
         throw new RunAbortedException("the review has found errors");
       }
     }
+  }
+
+  private boolean report(List<? extends Event> findings, Predicate<Event> setsAside) {
+    return context.report(findings.stream().filter(setsAside.negate()).toList());
   }
 
   private List<ReviewCheck> checks(Round round) {

@@ -55,6 +55,7 @@ import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -235,6 +236,14 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
 
   @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
+    String obstacle = repairBlockedBy(planContext);
+    return obstacle == null && !Brokers.of(planContext).orElseThrow().isServing(planContext)
+        ? "no broker is running, and the inventory has edits: run groundwork start without them first"
+        : obstacle;
+  }
+
+  @Override
+  public @Nullable String repairBlockedBy(PlanContext planContext) {
     Brokers brokers = Brokers.of(planContext).orElse(null);
     if (brokers == null) {
       return "the id of a broker is unknown";
@@ -242,8 +251,16 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
     if (ZooKeeperMigration.isPending(MigrationState.of(planContext))) {
       return "all members must take part when kafka.metadata changes";
     }
-    if (!brokers.isServing(planContext)) {
+    if (!brokers.isServing(planContext) && brokers.launches().isEmpty()) {
       return "no broker is running";
+    }
+    List<Host> voters =
+        brokers.stage().hasControllers()
+            ? Controllers.hosts(planContext.inventory())
+            : planContext.inventory().with(ZooKeeper.NAME);
+    if (!brokers.isServing(planContext)
+        && 2 * voters.stream().filter(planContext::isUnreachable).count() >= voters.size()) {
+      return "the hosts that answer are no majority of the quorum";
     }
     boolean isUpgrade =
         brokers.reachable().stream()
@@ -280,7 +297,7 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
         .filter(
             brokers ->
                 !brokers.metadataStore().needsBroker()
-                    || brokers.ids(hosts).size() < brokers.all().size())
+                    || brokers.ids(hosts).size() < brokers.reachable().size())
         .map(brokers -> List.<Gate>of(new BrokersDeregistered(brokers, brokers.ids(hosts))))
         .orElse(List.of());
   }

@@ -219,6 +219,18 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
 
   @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
+    boolean isJoining =
+        wanted(planContext).stream()
+            .flatMap(all -> all.separate().stream())
+            .anyMatch(controller -> !StorageFormat.isFormatted(planContext, controller));
+    return isJoining
+        ? "all controllers must take part when one is added"
+        : repairBlockedBy(planContext);
+  }
+
+  /** An empty controller stays down, or its rebuild proves that a majority serves without it. */
+  @Override
+  public @Nullable String repairBlockedBy(PlanContext planContext) {
     Controllers controllers = Controllers.of(planContext).orElse(null);
     if (controllers == null) {
       return "the id of a controller is unknown";
@@ -226,11 +238,8 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
     if (!MigrationState.wanted(planContext.inventory()).hasControllers()) {
       return null; // The brokers say whether the way back is pending.
     }
-    boolean isJoining =
-        controllers.separate().stream()
-            .anyMatch(controller -> !StorageFormat.isFormatted(planContext, controller));
-    if (isJoining) {
-      return "all controllers must take part when one is added";
+    if (StorageFormat.isFirstInstallation(planContext)) {
+      return "all controllers must take part in their first election";
     }
     boolean isUpgrade =
         controllers.separate().stream()

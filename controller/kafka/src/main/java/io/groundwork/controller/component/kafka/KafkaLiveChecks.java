@@ -29,6 +29,7 @@ import io.groundwork.controller.component.kafka.logins.StartedLogins;
 import io.groundwork.controller.component.kafka.migration.FormerEnsemble;
 import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
+import io.groundwork.controller.component.kafka.partitions.AwayBrokers;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
@@ -97,6 +98,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     if (handBack != null) {
       checkHandBack(handBack, nodeQueries, findings);
     } else if (brokers != null && component.equals(Broker.NAME)) {
+      new AwayBrokers(planContext, brokers).checkStart(findings);
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       if (drifted.keySet().stream().noneMatch(KafkaTopics.class::isInstance)) {
         StoredSettings.checkUnchangedTopics(planContext, brokers, nodeQueries, findings);
@@ -161,7 +163,11 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   public void checkDirectories(NodeQueries nodeQueries, Findings findings) {
     Brokers.of(planContext)
         .filter(brokers -> component.equals(Broker.NAME))
-        .ifPresent(brokers -> new OfflineDirectories(brokers).check(nodeQueries, findings));
+        .ifPresent(
+            brokers -> {
+              new OfflineDirectories(brokers).check(nodeQueries, findings);
+              new AwayBrokers(planContext, brokers).reportOffline(nodeQueries, findings);
+            });
   }
 
   /** A broker leads while it is the controller: with ZooKeeper, or as a combined process. */

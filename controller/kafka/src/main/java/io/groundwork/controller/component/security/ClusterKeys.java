@@ -190,8 +190,7 @@ public final class ClusterKeys {
                   renewalOfNextKey(each.host()));
       facts.computeIfPresent(each.host().name(), (name, own) -> next.in(own, each.service()));
     }
-    return new PlanContext(
-        planContext.inventory(), facts, planContext.archives(), planContext.unreachable());
+    return planContext.withFacts(facts);
   }
 
   /** Checks whether brokers can refuse keys at all; the preflight checks say why they cannot. */

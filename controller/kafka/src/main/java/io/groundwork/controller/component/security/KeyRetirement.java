@@ -210,7 +210,12 @@ public final class KeyRetirement implements LiveStages {
   /** A member that kept its old key would be locked out. */
   private @Nullable Obstacle absentMembers(ClusterKeys keys, PlanContext planContext) {
     List<String> absent =
-        keys.members().stream().filter(host -> !planContext.facts().containsKey(host)).toList();
+        keys.members().stream()
+            .filter(
+                host ->
+                    !planContext.facts().containsKey(host)
+                        || planContext.hostsLeftDown().contains(host))
+            .toList();
     if (!absent.isEmpty()) {
       return new Obstacle(
           "all members must restart, but this run lacks " + Format.shortList(absent),

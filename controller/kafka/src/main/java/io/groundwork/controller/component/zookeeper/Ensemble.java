@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * All members of the ensemble, sorted by id.
  *
  * @param members one for a standalone server, or more
- * @param unreachable ids of the members that cannot be reached in this run
+ * @param unreachable ids of the members that cannot be reached, or that a repair leaves down
  */
 record Ensemble(List<Member> members, Set<Integer> unreachable) {
 
@@ -41,7 +41,7 @@ record Ensemble(List<Member> members, Set<Integer> unreachable) {
       if (id == null) {
         return Optional.empty();
       }
-      if (planContext.isUnreachable(host)) {
+      if (planContext.isAway(host, ZooKeeper.NAME)) {
         unreachable.add(id);
       }
       boolean hasStarted = RunningMember.of(planContext.facts(host)).properties().exists();

@@ -19,8 +19,7 @@ import java.util.Optional;
 /**
  * Checks whether a member can rejoin with an empty disk. It has lost the transactions that it had
  * acknowledged, which is safe only while a majority of all members serves without it: they have
- * these transactions, and it copies them from their leader. So all other members must be healthy
- * before it starts.
+ * these transactions, and it copies them from their leader.
  *
  * @param members the size of the ensemble, including this member
  * @param others the members that can be queried
@@ -40,7 +39,12 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
 
   @Override
   public List<Gate> othersHealthyGates() {
-    return List.of(new QuorumWithoutMember(host.name(), members, others));
+    return List.of(new QuorumWithoutMember(host.name(), members, others, others.size()));
+  }
+
+  @Override
+  public List<Gate> repairGates() {
+    return List.of(new QuorumWithoutMember(host.name(), members, others, members / 2 + 1));
   }
 
   @Override
@@ -78,12 +82,13 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
   }
 
   /**
-   * Passes when all members but one serve, and are a majority of the whole ensemble.
+   * Passes when enough of the other members serve, and are a majority of the whole ensemble.
    *
    * @param without the host of the member that is ignored
    * @param members the size of the ensemble, including that member
+   * @param needed how many of the others must serve
    */
-  private record QuorumWithoutMember(String without, int members, List<Member> others)
+  private record QuorumWithoutMember(String without, int members, List<Member> others, int needed)
       implements ZooKeeperGate {
 
     @Override
@@ -114,9 +119,14 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
                     + " members to serve: acknowledged data may be only on the disk of "
                     + without);
       }
-      Verdict verdict = new OneLeader(new Ensemble(others)).check(nodeQueries);
+      List<Member> serving =
+          others.stream()
+              .filter(each -> !SrvrReply.of(each, nodeQueries).mode().isEmpty())
+              .toList();
+      List<Member> counted = serving.size() >= needed ? serving : others;
+      Verdict verdict = new OneLeader(new Ensemble(counted)).check(nodeQueries);
       return verdict instanceof Verdict.Pass pass
-          ? new Verdict.Pass(pass.proof() + ": " + others.size() + " of " + members + " serve")
+          ? new Verdict.Pass(pass.proof() + ": " + counted.size() + " of " + members + " serve")
           : verdict;
     }
   }

@@ -7,6 +7,9 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.time.Duration;
@@ -233,22 +236,18 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       return RollingRestartPolicy.missingData(
           member.name(),
           "ZooKeeper has run here, but there is none of its data in " + String.join(", ", gone),
-          "it has lost acknowledged data, and a majority that includes it may not have this data",
-          "If a disk is not mounted, mount it. If the data is in another place, correct"
-              + " zookeeper.data_dir. Then run the command again. "
-              + last(member));
+          "it has lost acknowledged data, and a majority that includes it may not have this data; or zookeeper.data_dir is wrong",
+          RollingRestartPolicy.dataBack(member.name(), gone.get(0)).or(last(member)));
     }
 
     /** Returns what to do if the data cannot be recovered. */
-    private String last(Member member) {
+    private Advice last(Member member) {
       return VotingViews.hasNoSpareMember(ensemble.members().size())
-          ? "An ensemble of one or two members has no majority without it. To start again"
-              + " without any"
-              + " data: groundwork reset --delete-data "
-              + planContext.inventory().cluster()
-          : "If the data is lost: groundwork rebuild --host "
-              + member.name()
-              + ", which first checks that the other members run and have a quorum without it.";
+          ? Advice.when(
+              Premise.CLUSTER_GIVEN_UP,
+              AdviceStep.run("reset", "--delete-data", planContext.inventory().cluster()),
+              AdviceStep.run("install"))
+          : Advice.when(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", member.name()));
     }
 
     private boolean isNamed(Member member) {

@@ -45,7 +45,7 @@ class MemberDataMissingTest {
     assertThat(refused.host()).isEqualTo("node1");
     assertThat(refused.check()).isEqualTo("data-gone");
     assertThat(refused.seen()).contains(DATA);
-    assertThat(refused.action()).contains("mount it", "groundwork rebuild --host node1");
+    assertThat(refused.action()).contains("mount the disk", "groundwork rebuild --host node1");
     assertThat(checkStart()).isInstanceOf(Verdict.Never.class);
   }
 

@@ -52,7 +52,7 @@ public record Workers(
             .toList();
     return new Workers(
         all,
-        all.stream().filter(each -> !planContext.isUnreachable(each.host())).toList(),
+        all.stream().filter(each -> !planContext.isAway(each.host(), Worker.NAME)).toList(),
         brokers,
         Credentials.of(planContext));
   }

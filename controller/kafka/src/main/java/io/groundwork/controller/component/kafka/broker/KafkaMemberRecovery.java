@@ -10,12 +10,14 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
+import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
@@ -30,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Checks whether a broker can rejoin after its machine was reinstalled, or be removed. With an
@@ -54,9 +57,18 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
       }
     }
     others.sort(Comparator.comparingInt(Broker::id));
-    List<Host> askers = hosts.isEmpty() ? inventory.with(ZooKeeper.NAME) : hosts;
+    List<Integer> unreachable =
+        others.stream().filter(each -> rest.isUnreachable(each.host())).map(Broker::id).toList();
+    List<Host> reached =
+        RunningProcess.preferStarted(
+                rest.hostsWith(Broker.NAME), each -> RunningProcess.ofBroker(rest.facts(each)))
+            .toList();
+    List<Host> askers = reached.isEmpty() ? rest.hostsWith(ZooKeeper.NAME) : reached;
     // If the only ensemble is on this machine, it may serve although the broker's disk is gone.
-    Inventory asked = inventory.with(ZooKeeper.NAME).isEmpty() ? all : inventory;
+    Inventory asked =
+        rest.hostsWith(ZooKeeper.NAME).isEmpty()
+            ? all
+            : inventory.filter(each -> !rest.isUnreachable(each));
     return new KafkaMemberRecovery(
         host,
         new Brokers(
@@ -64,7 +76,7 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
             Broker.settings(host).stage(),
             store(asked, Broker.settings(host), ZooKeeperListeners.of(rest)),
             askers.isEmpty() ? host.name() : Brokers.queryHost(askers),
-            BrokerSet.NONE,
+            new BrokerSet(unreachable, false),
             TopicDefaults.of(hosts, rest.facts())));
   }
 
@@ -92,6 +104,16 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
   @Override
   public List<Gate> othersHealthyGates() {
     return List.of(new OtherBrokersInSync(this));
+  }
+
+  @Override
+  public List<Gate> repairGates() {
+    return List.of(new SurvivorsServe(this));
+  }
+
+  @Override
+  public List<Step> salvageSteps(Facts facts, Set<String> lost) {
+    return lost.isEmpty() ? List.of() : List.of(new SurvivorsElected(this, facts, lost));
   }
 
   @Override

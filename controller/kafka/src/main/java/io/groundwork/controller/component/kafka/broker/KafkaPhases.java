@@ -207,7 +207,7 @@ public final class KafkaPhases {
     brokers.reachable().forEach(b -> MetricsEndpoint.addGate(b.host(), NAME, gates));
     CombinedControllers.of(planContext).ifPresent(combined -> gates.addAll(combined.gates()));
     gates.add(new OneController(brokers));
-    gates.add(new PartitionsInSync(brokers, brokers.unreachable()));
+    gates.add(new PartitionsInSync(brokers, brokers.unreachable(), planContext.isRepair()));
     brokers.reachable().forEach(b -> gates.add(new PortAnswersFromPeers(brokers, b)));
     gates.add(new ProduceAndConsume(brokers));
     return gates;

@@ -7,6 +7,10 @@ import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
 import io.groundwork.controller.component.kafka.partitions.TopicList;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import java.time.Duration;
 import java.util.List;
 
@@ -46,17 +50,18 @@ record NoSoleReplicas(KafkaMemberRecovery recovery) implements MetadataGate {
     if (topics.isEmpty()) {
       return new Verdict.Pass("every partition has an in-sync replica on another broker");
     }
-    return new Verdict.Never(
+    String host = recovery.host().name();
+    return Verdict.Never.advising(
         "no other broker has all data of "
             + topics.examples(SHOWN)
             + (topics.isCut(SHOWN) ? " (" + topics.count() + " topics)" : "")
             + ": "
             + partitionStatus.examples(PartitionStatus::hasNoOtherInSyncReplica)
-            + ". This data is lost with the disk. Recover the disk if you can. If another broker"
-            + " has an out-of-date replica, make that broker the leader first"
-            + " (kafka-leader-election.sh --election-type unclean). To accept the loss, replace the"
-            + " machine (groundwork rebuild --host "
-            + recovery.host().name()
-            + ", with these topics in --lose), then remove it without --gone");
+            + ". This data is lost with the disk. Recover the disk if you can; only rebuild gives topics up, with --lose",
+        Advice.when(
+            Premise.LOSS_ACCEPTED,
+            HostTask.REPLACE_MACHINE.on(host),
+            AdviceStep.run("rebuild", "--host", host),
+            AdviceStep.run("remove", "--host", host)));
   }
 }

@@ -46,7 +46,7 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
     return !brokers.metadataStore().needsBroker() || brokers.isServing(planContext);
   }
 
-  private static boolean isWhole(Broker broker) {
+  static boolean isWhole(Broker broker) {
     BrokerData.State state = BrokerData.of(broker).state();
     return state == BrokerData.State.INTACT || state == BrokerData.State.RESTORED;
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param stage the stage to configure
  * @param metadataStore where the state is read, before and after that
  * @param queryHost the host from which the cluster is queried
- * @param unreachable the brokers whose hosts cannot be reached in this run
+ * @param unreachable the brokers whose hosts cannot be reached, or that a repair leaves down
  * @param topics defaults for new topics
  */
 public record Brokers(
@@ -78,7 +78,7 @@ public record Brokers(
       if (id == null) {
         return Optional.empty();
       }
-      if (planContext.isUnreachable(host)) {
+      if (planContext.isAway(host, Broker.NAME)) {
         unreachable.add(id);
       }
       all.add(Broker.of(host, id, planContext.facts(host), listeners));

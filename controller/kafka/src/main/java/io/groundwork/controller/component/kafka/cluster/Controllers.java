@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the processes of brokers.
  *
  * @param all those of the inventory
- * @param unreachable names of the hosts that cannot be reached in this run
+ * @param unreachable names of the hosts that cannot be reached, or whose controller a repair leaves
+ *     down
  */
 public record Controllers(List<Controller> all, List<String> unreachable) {
 
@@ -62,7 +63,7 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
       if (id == null) {
         return Optional.empty();
       }
-      if (planContext.isUnreachable(host)) {
+      if (planContext.isAway(host, isCombined(host) ? Broker.NAME : NAME)) {
         unreachable.add(host.name());
       }
       all.add(

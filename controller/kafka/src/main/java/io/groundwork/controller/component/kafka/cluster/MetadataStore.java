@@ -95,7 +95,10 @@ public sealed interface MetadataStore {
 
     /** Returns the ensemble of an inventory that has brokers. */
     public static InZooKeeper of(PlanContext planContext) {
-      List<Host> reachable = planContext.hostsWith(ZooKeeper.NAME);
+      List<Host> reachable =
+          planContext.hostsWith(ZooKeeper.NAME).stream()
+              .filter(host -> !planContext.isAway(host, ZooKeeper.NAME))
+              .toList();
       List<Host> asked =
           reachable.isEmpty() ? planContext.inventory().with(ZooKeeper.NAME) : reachable;
       return new InZooKeeper(

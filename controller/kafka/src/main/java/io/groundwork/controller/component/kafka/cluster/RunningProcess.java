@@ -115,7 +115,7 @@ public record RunningProcess(
    * Returns the members that have ever been started, or else all. The host of a new or reinstalled
    * one has no certificate yet, so it cannot ask the cluster.
    */
-  static <M> Stream<M> preferStarted(List<M> members, Function<M, RunningProcess> process) {
+  public static <M> Stream<M> preferStarted(List<M> members, Function<M, RunningProcess> process) {
     List<M> started =
         members.stream().filter(each -> process.apply(each).launch() != null).toList();
     return (started.isEmpty() ? members : started).stream();

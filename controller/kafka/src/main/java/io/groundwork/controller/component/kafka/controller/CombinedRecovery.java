@@ -4,12 +4,14 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,16 @@ public record CombinedRecovery(MemberRecovery broker, Host host, @Nullable Contr
   @Override
   public List<Gate> othersHealthyGates() {
     return withQuorum(broker.othersHealthyGates());
+  }
+
+  @Override
+  public List<Gate> repairGates() {
+    return withQuorum(broker.repairGates());
+  }
+
+  @Override
+  public List<Step> salvageSteps(Facts facts, Set<String> lost) {
+    return broker.salvageSteps(facts, lost);
   }
 
   @Override

@@ -11,6 +11,8 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -219,10 +221,9 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
             + " has run here, but there is none of its data in "
             + directory,
         "if its disk is not mounted, the metadata would be copied to the file system below the"
-            + " mount point",
-        "If the disk is not mounted, mount it. If the data is in another place, correct"
-            + " kafka-controller.data_dir. If it is lost: groundwork rebuild --host "
-            + controller.name());
+            + " mount point; or kafka-controller.data_dir is wrong",
+        RollingRestartPolicy.dataBack(controller.name(), directory)
+            .or(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", controller.name())));
   }
 
   /** Describes a running controller that would restart with an empty directory. */

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
 import java.time.Duration;
@@ -21,12 +22,16 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
   public static List<Step> of(Brokers brokers, PlanContext planContext) {
     if (brokers.stage().hasZooKeeperBrokers()
         || brokers.isNew(planContext)
-        || !planContext.unreachable().isEmpty()) {
+        || (!planContext.unreachable().isEmpty() && !planContext.isRepair())) {
       return List.of();
     }
     List<Integer> ids =
         brokers.reachable().stream()
-            .filter(broker -> broker.logDirectories().lacksData())
+            .filter(
+                broker ->
+                    broker.logDirectories().lacksData()
+                        || (!broker.process().isListening()
+                            && BrokerData.of(broker).state() != BrokerData.State.INTACT))
             .map(Broker::id)
             .toList();
     return ids.isEmpty() ? List.of() : List.of(new LostPartitionsLed(brokers, ids));
@@ -54,7 +59,9 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
     return new OfflinePartitions(
             brokers.queryHost(),
             brokers.endpoints(),
-            partition -> partition.replicas().stream().anyMatch(ids::contains),
+            partition ->
+                partition.replicas().stream().anyMatch(ids::contains)
+                    && partition.replicas().stream().noneMatch(brokers.unreachable()::contains),
             "no partition of the brokers " + ids + " is offline")
         .elect(nodeChanges);
   }

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
@@ -16,8 +17,14 @@ import java.util.function.Predicate;
  *
  * @param gone brokers whose replicas are ignored: their machines are gone for good, or cannot be
  *     reached in a read-only run
+ * @param isRepair whether partitions may stay offline until one of those brokers returns
  */
-public record PartitionsInSync(Brokers brokers, BrokerSet gone) implements MetadataGate {
+public record PartitionsInSync(Brokers brokers, BrokerSet gone, boolean isRepair)
+    implements MetadataGate {
+
+  public PartitionsInSync(Brokers brokers, BrokerSet gone) {
+    this(brokers, gone, false);
+  }
 
   /** Creates a gate for the replicas of all brokers. */
   public PartitionsInSync(Brokers brokers) {
@@ -46,11 +53,15 @@ public record PartitionsInSync(Brokers brokers, BrokerSet gone) implements Metad
     PartitionStatus partitionStatus = PartitionStatus.read(brokers, gone, nodeQueries);
     int all = partitionStatus.all();
     // A partition that only an ignored broker has in sync is fine while that broker is registered.
-    Predicate<PartitionHealth> late =
+    Predicate<PartitionHealth> lacking =
         partitionHealth ->
             !partitionHealth.isRemainderInSync()
                 || (PartitionStatus.hasNoOtherInSyncReplica(partitionHealth)
                     && !partitionHealth.isExcludedBrokerInSync());
+    boolean haveAllStarted =
+        brokers.reachable().stream().map(Broker::id).allMatch(partitionStatus::isRegistered);
+    Predicate<PartitionHealth> late =
+        isRepair && haveAllStarted ? lacking.and(each -> !AwayBrokers.isWaiting(each)) : lacking;
     int behind = partitionStatus.count(late);
     if (behind == 0) {
       return new Verdict.Pass(proof(partitionStatus) + offline(partitionStatus));

@@ -27,11 +27,13 @@ public final class TopicPhases {
   private static final String AFTER_RESTARTS = "Topics";
 
   private final Brokers brokers;
+  private final List<Integer> away;
   private final List<WantedTopic> topics;
   private final List<Acceptance> acceptances;
 
   public TopicPhases(PlanContext planContext, Brokers brokers) {
     this.brokers = brokers;
+    this.away = planContext.isRepair() ? brokers.unreachable().ids() : List.of();
     List<ListedTopic> listed = ListedTopic.all(planContext);
     this.topics = listed.stream().map(ListedTopic::wanted).toList();
     this.acceptances = listed.stream().flatMap(each -> each.acceptances().stream()).toList();
@@ -56,7 +58,7 @@ public final class TopicPhases {
     if (topics.isEmpty()) {
       return List.of();
     }
-    Gate ready = new TopicsReady(brokers, topics.stream().map(WantedTopic::name).toList());
+    Gate ready = new TopicsReady(brokers, topics.stream().map(WantedTopic::name).toList(), away);
     List<Phase> phases = new ArrayList<>(phase(AFTER_RESTARTS, Part.ALL, List.of(ready)));
     if (!acceptances.isEmpty()) {
       phases.add(recordOnOtherBrokers());

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.topics;
 
 import io.groundwork.agent.query.TopicContents;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Step;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Describes a topic that is to be deleted, and deletes it. */
 public record TopicRemoval(Brokers brokers, String topic) {
@@ -35,6 +37,25 @@ public record TopicRemoval(Brokers brokers, String topic) {
                 Format.bytes(contents.bytes())),
         "last write: " + lastWrite(contents, now),
         "readers: " + (readers.isEmpty() ? "no consumer group" : Format.shortList(readers)));
+  }
+
+  /** Warns of partitions that cannot be read. No client can use them, either. */
+  public Optional<Finding> offlinePartitions(TopicState state) {
+    long offline = state.partitions().stream().filter(each -> each.leader() < 0).count();
+    return offline == 0
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                null,
+                "partitions-offline",
+                offline
+                    + " of the "
+                    + state.partitions().size()
+                    + " partitions of "
+                    + topic
+                    + " have no leader",
+                "its messages cannot all be counted, and a producer that waits for these partitions is not noticed",
+                "Make sure that no client needs the topic."));
   }
 
   private static String reader(TopicContents contents, TopicContents.Reader reader) {

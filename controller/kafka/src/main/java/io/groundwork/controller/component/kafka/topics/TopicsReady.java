@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,8 +19,10 @@ import java.util.TreeSet;
  * Passes when every partition of the inventory's topics has a leader, and its replicas on running
  * brokers are in sync. Counts the topics that the inventory does not list. A missing topic is drift
  * of its resource, and does not close the gate.
+ *
+ * @param away the brokers that a repair goes on without; their partitions may lack a leader
  */
-record TopicsReady(Brokers brokers, List<String> names) implements KafkaGate {
+record TopicsReady(Brokers brokers, List<String> names, List<Integer> away) implements KafkaGate {
   private static final int SHOWN = 5;
 
   @Override
@@ -60,7 +63,7 @@ record TopicsReady(Brokers brokers, List<String> names) implements KafkaGate {
         + (names.size() > SHOWN ? ", ..." : "");
   }
 
-  private static List<String> behind(String topic, TopicState state, List<Integer> running) {
+  private List<String> behind(String topic, TopicState state, List<Integer> running) {
     List<String> behind = new ArrayList<>();
     for (int number = 0; number < state.partitions().size(); number++) {
       TopicState.Partition partition = state.partitions().get(number);
@@ -68,7 +71,7 @@ record TopicsReady(Brokers brokers, List<String> names) implements KafkaGate {
           partition.replicas().stream()
               .filter(running::contains)
               .allMatch(partition.inSync()::contains);
-      if (partition.leader() < 0 || !isInSync) {
+      if (partition.leader() < 0 ? Collections.disjoint(partition.replicas(), away) : !isInSync) {
         behind.add(topic + "-" + number);
       }
     }

@@ -64,7 +64,7 @@ class ControllerDataMissingTest {
         .satisfies(e -> assertThat(e.host()).isEqualTo("node2"))
         .satisfies(e -> assertThat(e.check()).isEqualTo("data-gone"))
         .satisfies(e -> assertThat(e.seen()).contains("controller 3001", DATA))
-        .satisfies(e -> assertThat(e.action()).contains("mount it", "rebuild --host node2"));
+        .satisfies(e -> assertThat(e.action()).contains("mount the disk", "rebuild --host node2"));
   }
 
   @Test

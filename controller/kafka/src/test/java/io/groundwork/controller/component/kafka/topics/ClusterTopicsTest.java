@@ -17,7 +17,8 @@ class ClusterTopicsTest {
 
     for (Gate gate :
         List.of(
-            new TopicsReady(brokers, List.of("t")), new TopicRemoval(brokers, "t").goneGate())) {
+            new TopicsReady(brokers, List.of("t"), List.of()),
+            new TopicRemoval(brokers, "t").goneGate())) {
       assertThat(gate.check((host, query) -> new Answer.Failure("timed out", false)))
           .isEqualTo(new Verdict.NotYet("the topics cannot be read: timed out"));
       assertThat(gate.check((host, query) -> new Answer.Failure("not authorized", true)))

@@ -1,0 +1,52 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.MemberRecovery;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.KafkaComponent;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.review.StoppedMembers;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks that the other members have what the rebuild of a host uses. */
+record OtherMembers(RunContext context, PlanContext hosts, String rebuilt) {
+
+  /** Aborts the run if a gate stays closed, with the commands that start what is stopped. */
+  void require(List<MemberRecovery> recoveries) {
+    List<Gate> gates = recoveries.stream().flatMap(each -> each.repairGates().stream()).toList();
+    if (new GateRunner(context).findClosedGates(gates).isEmpty()) {
+      return;
+    }
+    // The quorum may need the host's own member, if that has its data.
+    List<AdviceStep> steps =
+        new ArrayList<>(
+            new StoppedMembers(context, hosts)
+                .starts(
+                    (component, host) ->
+                        component.isQuorum()
+                            || (component instanceof KafkaComponent && !host.equals(rebuilt))));
+    String why = "the cluster cannot do without this host now, see the closed gates above";
+    if (steps.isEmpty()) {
+      context.report(new StoppedMembers(context, hosts).damageBesides(rebuilt));
+      throw context.refuse(
+          rebuilt,
+          "not rebuilt",
+          why,
+          "Nothing was changed. Repair the other members first ('groundwork verify' shows what is wrong), then run this command again.");
+    }
+    steps.add(AdviceStep.again());
+    throw context.refuse(
+        new Event.Failed(
+            rebuilt,
+            "not rebuilt",
+            why,
+            Advice.of(steps.toArray(AdviceStep[]::new)),
+            ExitCodes.FAILED));
+  }
+}

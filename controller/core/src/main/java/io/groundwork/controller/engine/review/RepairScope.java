@@ -1,0 +1,147 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a change can do without, if it {@link IntendedChange#isRepair is a repair}.
+ *
+ * <p>A stopped member stays down if it is damaged, or if the command does not act on it. The rest
+ * of a quorum must be a majority. Errors about disks that the repair does not use are set aside.
+ * They are reported once it is known whether they stop the run.
+ */
+final class RepairScope {
+  /** These concern one machine alone. A wrong id or cluster may be blamed on the other host. */
+  private static final Set<String> DISK_CHECKS =
+      Set.of(
+          PathFileSystem.DATA_PLACE,
+          "data-disk",
+          "data-owner",
+          "log-dirs",
+          "space",
+          "inodes",
+          "writable");
+
+  private final ChangingCommand command;
+  private final Target target;
+  private final Set<ClusterMember> leftDown = new HashSet<>();
+
+  /** The errors about the disks of all members, and of those that the run starts. */
+  private final Set<Finding> ofMembers = new HashSet<>();
+
+  private final Set<Finding> needed = new HashSet<>();
+  private final Set<Finding> setAside = new LinkedHashSet<>();
+
+  /** Why members stay down: errors, with the level that they have in a repair. */
+  private final Map<Finding, Level> causes = new LinkedHashMap<>();
+
+  RepairScope(
+      StoppedMembers members, ChangingCommand command, Target target, DataDecisions decisions) {
+    this.command = command;
+    this.target = target;
+    for (MemberComponent component : members.components()) {
+      List<StoppedMembers.Stopped> stopped = members.of(component);
+      ofMembers.addAll(members.diskErrors(component));
+      List<StoppedMembers.Stopped> down =
+          stopped.stream().filter(each -> staysDown(each, decisions)).toList();
+      String name = component.schema().name();
+      int rest = members.hosts().hostsWith(name).size() - down.size();
+      if (rest > (component.isQuorum() ? members.hosts().inventory().with(name).size() / 2 : 0)) {
+        down.forEach(each -> leave(each, each.damage(decisions)));
+      }
+      stopped.stream()
+          .filter(each -> isTarget(each.member()) && !leftDown.contains(each.member()))
+          .forEach(each -> needed.addAll(each.diskErrors()));
+    }
+  }
+
+  static boolean isDiskError(Finding finding) {
+    return finding.level() == Level.ERROR && DISK_CHECKS.contains(finding.check());
+  }
+
+  private boolean staysDown(StoppedMembers.Stopped stopped, DataDecisions decisions) {
+    if (!isTarget(stopped.member())) {
+      return true;
+    }
+    return command != ChangingCommand.REBUILD
+        && (stopped.hasRun() ? !stopped.damage(decisions).isEmpty() : !command.appliesInventory());
+  }
+
+  private boolean isTarget(ClusterMember member) {
+    return target.hosts().contains(member.host())
+        && target.components().contains(member.component());
+  }
+
+  private void leave(StoppedMembers.Stopped stopped, List<Finding> damage) {
+    leftDown.add(stopped.member());
+    for (Finding each : damage.isEmpty() ? List.of(stopped.finding()) : damage) {
+      causes.put(each, isTarget(stopped.member()) ? Level.ERROR : Level.WARNING);
+    }
+  }
+
+  Set<ClusterMember> leftDown() {
+    return leftDown;
+  }
+
+  /** Checks whether a repair and a planned change would be reviewed alike. */
+  boolean isEmpty() {
+    return leftDown.isEmpty() && setAside.isEmpty();
+  }
+
+  /** Checks whether all damage is missing data of members that the command was meant to start. */
+  boolean lacksOnlyData() {
+    return remainingDamage().stream()
+        .allMatch(each -> RunContext.isError(each) && each.check().equals(MissingData.CHECK));
+  }
+
+  /** Takes a finding that does not concern the repair, and returns whether it was one. */
+  boolean setsAside(Event event) {
+    if (!(event instanceof Finding finding) || finding.host() == null || needed.contains(finding)) {
+      return false;
+    }
+    boolean isUnused =
+        causes.containsKey(finding.withLevel(Level.ERROR))
+            || (isDiskError(finding) && !isUsed(finding));
+    if (isUnused) {
+      setAside.add(finding);
+    }
+    return isUnused;
+  }
+
+  /** A member that runs on a full disk, or stays down without its disk, is not started. */
+  private boolean isUsed(Finding diskError) {
+    String host = diskError.host();
+    return target.hosts().contains(host)
+        && (command == ChangingCommand.REBUILD
+            || (!ofMembers.contains(diskError)
+                && leftDown.stream().noneMatch(each -> each.host().equals(host))));
+  }
+
+  /** Returns what was set aside, for a change that is no repair. */
+  List<Finding> refusals() {
+    return List.copyOf(setAside);
+  }
+
+  /** Returns the damage that a repair leaves. It is an error where the command was meant to act. */
+  List<Finding> remainingDamage() {
+    Map<Finding, Level> all = new LinkedHashMap<>(causes);
+    setAside.forEach(
+        each ->
+            all.putIfAbsent(
+                each.withLevel(Level.ERROR),
+                target.hosts().contains(each.host()) ? Level.ERROR : Level.WARNING));
+    return all.entrySet().stream().map(each -> each.getKey().withLevel(each.getValue())).toList();
+  }
+}

@@ -1,0 +1,158 @@
+package io.groundwork.controller.engine.review;
+
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** Finds the members of clusters that do not run, and what keeps each of them from starting. */
+public record StoppedMembers(RunContext context, PlanContext hosts) {
+  static final String CHECK = "member-down";
+
+  /**
+   * A member whose host answers.
+   *
+   * @param hasRun whether it was ever started on this system
+   * @param gone its directories that lack their data
+   * @param diskErrors such as a full disk
+   */
+  record Stopped(
+      ClusterMember member,
+      boolean hasRun,
+      List<MissingData.GoneDirectory> gone,
+      List<Finding> diskErrors) {
+    boolean canStart() {
+      return hasRun && gone.isEmpty() && diskErrors.isEmpty();
+    }
+
+    /** Returns the errors, except for the directories that an option names. */
+    List<Finding> damage(DataDecisions decisions) {
+      return Stream.concat(
+              gone.stream()
+                  .filter(
+                      each ->
+                          !decisions.lost().contains(each.name())
+                              && !decisions.moved().contains(each.name()))
+                  .map(each -> each.finding(Level.ERROR)),
+              diskErrors.stream())
+          .toList();
+    }
+
+    /** Describes one without damage. */
+    Finding finding() {
+      String host = member.host();
+      return Finding.error(
+          host,
+          CHECK,
+          member.component() + (hasRun ? " does not run" : " has never run on this system"),
+          "its cluster lacks a member",
+          hasRun
+              ? Advice.of(AdviceStep.run("start", "--limit", host))
+              : Advice.when(Premise.REINSTALLED, AdviceStep.run("rebuild", "--host", host))
+                  .or(Premise.NEW_HOST, AdviceStep.run("install")));
+    }
+  }
+
+  /** Returns the components with members, those of a quorum first. */
+  List<MemberComponent> components() {
+    return context.runInputs().components().values().stream()
+        .filter(MemberComponent.class::isInstance)
+        .map(MemberComponent.class::cast)
+        .sorted(Comparator.comparing(each -> !each.isQuorum()))
+        .toList();
+  }
+
+  /** Returns none for a component that has never run: a first installation is no damage. */
+  List<Stopped> of(MemberComponent component) {
+    String name = component.schema().name();
+    String unit = name + ".service";
+
+    List<Host> stopped =
+        hosts.hostsWith(name).stream()
+            .filter(host -> hosts.facts(host).pendingTakeover(unit) == null)
+            .filter(
+                host ->
+                    hosts.facts(host).listeners().stream()
+                        .noneMatch(each -> each.unit().equals(unit)))
+            .toList();
+    if (stopped.isEmpty() || !hasRun(name)) {
+      return List.of();
+    }
+    List<Finding> diskErrors = diskErrors(component);
+    MissingData missing = new MissingData(context, hosts);
+    return stopped.stream()
+        .map(
+            host ->
+                new Stopped(
+                    new ClusterMember(host.name(), name),
+                    hasRun(name, host),
+                    missing.on(host).stream()
+                        .filter(each -> each.declared().component().equals(name))
+                        .toList(),
+                    diskErrors.stream().filter(each -> host.name().equals(each.host())).toList()))
+        .toList();
+  }
+
+  /** Returns the errors about the disks of its members, whether they run or not. */
+  List<Finding> diskErrors(MemberComponent component) {
+    return hasRun(component.schema().name())
+        ? new ComponentChecks(context)
+            .requirements(hosts, component).stream().filter(RepairScope::isDiskError).toList()
+        : List.of();
+  }
+
+  private boolean hasRun(String component) {
+    return hosts.hostsWith(component).stream().anyMatch(host -> hasRun(component, host));
+  }
+
+  private boolean hasRun(String component, Host host) {
+    return ServiceStartRecord.of(hosts.facts(host), component + ".service") != null;
+  }
+
+  /**
+   * Returns the commands that start every intact member of a component, those of a quorum first.
+   */
+  public List<AdviceStep> starts(BiPredicate<MemberComponent, String> isWantedOn) {
+    List<AdviceStep> steps = new ArrayList<>();
+    for (MemberComponent component : components()) {
+      List<String> intact =
+          of(component).stream()
+              .filter(Stopped::canStart)
+              .map(each -> each.member().host())
+              .filter(host -> isWantedOn.test(component, host))
+              .toList();
+      if (!intact.isEmpty()) {
+        steps.add(
+            AdviceStep.run(
+                "start", "--only", component.schema().name(), "--limit", String.join(",", intact)));
+      }
+    }
+    return steps;
+  }
+
+  /** Returns what keeps the members on all hosts but one from starting. */
+  public List<Finding> damageBesides(String host) {
+    return components().stream()
+        .flatMap(each -> of(each).stream())
+        .filter(each -> !each.member().host().equals(host))
+        .flatMap(
+            each ->
+                each.hasRun()
+                    ? each.damage(DataDecisions.NONE).stream()
+                    : Stream.of(each.finding()))
+        .toList();
+  }
+}
