@@ -4,6 +4,8 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,13 +28,23 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
   private static final Pattern RENAMED =
       Pattern.compile("(.+)\\.[0-9a-f]{32}-(delete|future|stray)");
   private static final int MOST = 64 << 20;
+  private static final StoredReplicas NOT_COMPARED = new StoredReplicas(List.of(), List.of());
+
+  /** Afterwards only names are compared, so that a slow disk is not taken for one that hangs. */
+  private static final Duration FOR_SEGMENTS = Duration.ofSeconds(4);
 
   /** Reads a directory. Nothing is compared while the broker runs, and changes its files. */
   static StoredReplicas read(String directory, NodeView node) throws IOException {
     PathStatus status = node.stat(directory);
-    return status == null || !status.isDirectory() || node.unit("kafka.service").mainPid() > 0
-        ? new StoredReplicas(List.of(), List.of())
-        : compare(directory, node);
+    if (status == null || !status.isDirectory() || node.unit("kafka.service").mainPid() > 0) {
+      return NOT_COMPARED;
+    }
+    try {
+      return compare(directory, node);
+    } catch (NoSuchFileException e) {
+      return NOT_COMPARED; // A broker that has just started, or another installation's, deletes
+      // files.
+    }
   }
 
   static StoredReplicas compare(String directory, NodeView node) throws IOException {
@@ -48,6 +60,7 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
             .collect(Collectors.toSet());
     List<String> incomplete = new ArrayList<>();
     String text = new String(node.read(directory + "/" + CHECKPOINT, MOST), StandardCharsets.UTF_8);
+    long deadline = System.nanoTime() + FOR_SEGMENTS.toNanos();
     // The first two lines are the version and the number of entries.
     for (String line : text.lines().skip(2).toList()) {
       Matcher entry = ENTRY.matcher(line);
@@ -58,7 +71,8 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
       String name = entry.group(1) + "-" + entry.group(2);
       boolean isWhole =
           names.remove(name)
-              && reaches(directory + "/" + name, Long.parseLong(entry.group(3)), node);
+              && (System.nanoTime() - deadline > 0
+                  || reaches(directory + "/" + name, Long.parseLong(entry.group(3)), node));
       if (!isWhole && !renamed.contains(name)) {
         incomplete.add(name);
       }

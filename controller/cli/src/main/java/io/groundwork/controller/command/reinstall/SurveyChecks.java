@@ -13,6 +13,8 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
@@ -71,6 +73,11 @@ final class SurveyChecks {
   }
 
   private void checkCopy(Declared use) {
+    if (use.component().equals(Broker.NAME)
+        && MetadataDirectory.holdsOnlyACopy(
+            Broker.settings(survey.host()), use.directory().path())) {
+      return;
+    }
     Optional<String> loss =
         use.directory().kind().isRestoredByRebuild()
             ? recoveries.stream()

@@ -16,6 +16,13 @@ public final class MetadataDirectory {
         : added(settings.logDirs(), settings.properties().get(RunningProcess.METADATA_DIR));
   }
 
+  /** Checks whether a broker's directory has neither partitions nor a vote. */
+  public static boolean holdsOnlyACopy(KafkaSettings settings, String path) {
+    return !settings.combined()
+        && !settings.logDirs().contains(path)
+        && withLogDirs(settings).contains(path);
+  }
+
   /** Returns a controller's data directories. The last one has the metadata. */
   public static List<String> withDataDir(KafkaControllerSettings settings) {
     return added(
