@@ -36,6 +36,8 @@ public sealed interface NodeQuery<A extends Answer>
         NodeQuery.ZkMembers,
         NodeQuery.NfsRoundTrip,
         NfsMountStates.Query,
+        PortResults.Query,
+        ProcessHealth.Query,
         NodeQuery.Confirm,
         NodeQuery.ReadOnly,
         NodeQuery.Trial {

@@ -11,7 +11,7 @@ public record PortResults(List<Result> all) implements Answer {
    * @param tryMillis the time for one try
    */
   public record Query(List<Target> targets, int tryMillis)
-      implements NodeQuery.ReadOnly<PortResults> {
+      implements NodeQuery<PortResults>, NodeQuery.ReadOnly<PortResults> {
     @Override
     public int timeoutMillis() {
       return 2 * tryMillis;

@@ -14,7 +14,7 @@ public record ProcessHealth(@Nullable Use files, @Nullable Use maps, @Nullable C
 
   /** Asks systemd, the kernel and, only after a crash, the journal. */
   public record Query(String unit, int timeoutMillis)
-      implements NodeQuery.ReadOnly<ProcessHealth> {}
+      implements NodeQuery<ProcessHealth>, NodeQuery.ReadOnly<ProcessHealth> {}
 
   /** The use of something that the kernel limits. */
   public record Use(long used, long limit) {}
