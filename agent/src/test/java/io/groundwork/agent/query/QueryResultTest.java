@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 class QueryResultTest {
   private static final NodeQuery.Clock CLOCK = new NodeQuery.Clock(1);
@@ -45,6 +46,17 @@ class QueryResultTest {
         .allMatch(type -> NodeQuery.class.isAssignableFrom(type.getInterfaces()[0]));
   }
 
+  /** The open marker interfaces let a query compile that has no number in the protocol. */
+  @Test
+  void everyQueryCanCrossTheWire() {
+    assertThat(
+            ReflectionSupport.findAllClassesInPackage(
+                "io.groundwork.agent",
+                type -> type.isRecord() && NodeQuery.class.isAssignableFrom(type),
+                name -> true))
+        .hasSameElementsAs(records(NodeQuery.class).toList());
+  }
+
   private static Stream<Class<?>> records(Class<?> type) {
     return type.isSealed()
         ? Stream.of(type.getPermittedSubclasses()).flatMap(QueryResultTest::records)
@@ -54,6 +66,9 @@ class QueryResultTest {
   static Stream<Answer> answers() {
     return Stream.of(
         new Answer.Numeric(-1),
+        new PortResults(List.of(PortResults.Result.ANSWERED)),
+        new ProcessHealth(null, null, null),
+        new ProcessHealth(new ProcessHealth.Use(1, 2), null, new ProcessHealth.Crash(3, 4, "")),
         new HostAnswer.Listings(Map.of("/a", List.of("b"), "/c", List.of())),
         new HostAnswer.Classes(Map.of("a.B", List.of("/b.jar")), null),
         new HostAnswer.Plugins("", List.of("a.B"), null),
