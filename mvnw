@@ -19,6 +19,7 @@ home=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/$sha256
 digest() { if type -P sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi; }
 
 download() (
+  type -P tar >/dev/null || die "cannot unpack Maven without tar. Install it (Red Hat: dnf install tar)."
   mkdir -p "${home%/*}"
   work=$(mktemp -d "$home.XXXXXX")
   trap 'rm -rf "$work"' EXIT

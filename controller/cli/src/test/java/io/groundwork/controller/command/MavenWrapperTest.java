@@ -58,6 +58,12 @@ class MavenWrapperTest {
     assertThat(run(0, script)).isEqualTo("maven test\n");
   }
 
+  @Test
+  void aMissingTarIsNamedBeforeTheDownload() throws IOException, InterruptedException {
+    assertThat(run(1, "cp $(type -P bash sed dirname) bin; PATH=$PWD/bin bash mvnw test"))
+        .contains("dnf install tar");
+  }
+
   private String run(int exit, String script) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
