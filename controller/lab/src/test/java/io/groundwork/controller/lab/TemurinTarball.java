@@ -22,7 +22,10 @@ final class TemurinTarball {
     CommandOutput chosen = run(script, System.getProperty("java.home"));
     assertThat(chosen.err()).as("these tests need Eclipse Temurin in /usr/lib/jvm").isEmpty();
     Path home = Path.of(chosen.text());
-    Path tarball = directory.resolve("temurin-jdk-1.tar.gz");
+    // init passes over a tarball whose name has too old a version.
+    String feature =
+        run("sed", "-nE", "s/^JAVA_VERSION=.([0-9]+).*/\\1/p", home + "/release").text();
+    Path tarball = directory.resolve("temurin-jdk-" + feature + ".tar.gz");
     run(
         "tar",
         "--create",

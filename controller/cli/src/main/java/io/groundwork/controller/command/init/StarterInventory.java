@@ -101,7 +101,7 @@ public final class StarterInventory {
         .formatted(
             documentation(),
             String.join("\n  ", login.settings()),
-            starter.components(folder, starter.withJdk(folder.jdks().newest())),
+            starter.components(folder, starter.withJdk(folder.jdks().newest(starter.oldestJava()))),
             starter.hosts(login.hosts()));
   }
 
@@ -134,6 +134,11 @@ public final class StarterInventory {
       }
     }
     return text + block(AGENT, settings.getOrDefault(AGENT, List.of()));
+  }
+
+  /** ZooKeeper and its Kafka 3 run on Java 8. Kafka 4 and the agent do not. */
+  int oldestJava() {
+    return roles.contains("zookeeper") ? 8 : 17;
   }
 
   /** Returns settings by component with a JDK: for the services, or else only for the agent. */

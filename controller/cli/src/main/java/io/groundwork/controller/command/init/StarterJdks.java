@@ -66,14 +66,14 @@ public final class StarterJdks {
   }
 
   /** Returns the lines for unknown machines: for x86_64, unless the folder has only another JDK. */
-  List<String> newest() throws IOException {
+  List<String> newest(int oldestJava) throws IOException {
     String usual = Temurin.X64.arch();
-    return lines(Stream.concat(named(usual), forLinux()).findFirst(), usual);
+    return lines(Stream.concat(named(usual, oldestJava), forLinux(oldestJava)).findFirst(), usual);
   }
 
   /** Returns the lines for a processor, by the names of the tarballs. */
-  List<String> newest(String arch) throws IOException {
-    return lines(named(arch).findFirst(), arch);
+  List<String> newest(String arch, int oldestJava) throws IOException {
+    return lines(named(arch, oldestJava).findFirst(), arch);
   }
 
   /**
@@ -83,7 +83,7 @@ public final class StarterJdks {
   public List<String> java17(String arch) throws IOException {
     Optional<String> needed = offered.needed().map(ArchiveSpec::location);
     return lines(
-        named(arch)
+        named(arch, 17)
             .filter(file -> isJava17(file) && needed.map(file.toString()::equals).orElse(true))
             .findFirst(),
         arch);
@@ -133,14 +133,16 @@ public final class StarterJdks {
     return newestFirst.stream().sorted(Comparator.comparing(file -> !isJava17(file))).toList();
   }
 
-  private Stream<Path> forLinux() {
+  private Stream<Path> forLinux(int oldestJava) {
     return newestFirst.stream()
-        .filter(file -> version(file).atLeast("17") && !OTHER_SYSTEM.matcher(name(file)).find());
+        .filter(
+            file ->
+                version(file).number(0) >= oldestJava && !OTHER_SYSTEM.matcher(name(file)).find());
   }
 
   /** Returns the tarballs whose names have this processor, or none. */
-  private Stream<Path> named(String arch) {
-    return forLinux()
+  private Stream<Path> named(String arch, int oldestJava) {
+    return forLinux(oldestJava)
         .filter(
             file ->
                 PROCESSOR

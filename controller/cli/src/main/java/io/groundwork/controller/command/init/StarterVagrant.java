@@ -67,7 +67,10 @@ public final class StarterVagrant {
             .findFirst();
     StarterJdks jdks = archives.jdks();
     settings.putAll(
-        starter.withJdk(processor.isEmpty() ? jdks.newest() : jdks.newest(processor.get().arch())));
+        starter.withJdk(
+            processor.isEmpty()
+                ? jdks.newest(starter.oldestJava())
+                : jdks.newest(processor.get().arch(), starter.oldestJava())));
     return """
         # The inventory. %s describes all settings.
         cluster: vagrant

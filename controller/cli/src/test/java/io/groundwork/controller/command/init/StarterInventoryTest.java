@@ -128,6 +128,15 @@ class StarterInventoryTest {
   }
 
   @Test
+  void aFoldersJava11IsTakenForZooKeeperButNotForKafka4() throws IOException {
+    Path jdk =
+        Files.createFile(folder.resolve("OpenJDK11U-jdk_x64_linux_hotspot_11.0.22_7.tar.gz"));
+
+    assertThat(text(List.of("kafka", "zookeeper"), "a")).contains(jdk.toString());
+    assertThat(text(KAFKA, "a")).contains(Temurin.X64.url());
+  }
+
+  @Test
   void everyStarterOpensTheFirewallButAdmitsNoClient() throws IOException {
     for (List<String> roles : List.of(KAFKA, List.of("zookeeper"), List.of("kubeadm"))) {
       var baseline =
