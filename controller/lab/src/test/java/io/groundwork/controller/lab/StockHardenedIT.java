@@ -89,7 +89,7 @@ class StockHardenedIT {
    */
   private HostsYaml forContainers(HostsYaml inventory) {
     for (String host : inventory.hosts()) {
-      inventory.set("/hosts/" + host + "/accept", "[nfs-server]");
+      inventory.set("/hosts/" + host + "/accept", "[nfs-server, nfs-mount]");
     }
     return inventory
         .set("/components/kubeadm/version", "1.29.6")

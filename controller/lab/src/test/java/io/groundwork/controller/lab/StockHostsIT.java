@@ -74,7 +74,7 @@ class StockHostsIT {
     Workstation user = new Workstation(lab, home);
     user.run("./groundwork init --inspect --roles nfs root@" + user.hostsAndArchives())
         .expectExit(0);
-    user.save(user.inventory().set("/hosts/node1/accept", "[nfs-server]"));
+    user.save(user.inventory().set("/hosts/node1/accept", "[nfs-server, nfs-mount]"));
     user.run("./groundwork install").expectExit(0);
     lab.asRoot("node1", "sed -i 's/node1.lab.test node1/node1 node1.lab.test/' /etc/hosts");
 
