@@ -1,6 +1,7 @@
 package io.groundwork.agent.data;
 
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
 import java.util.List;
 
@@ -19,6 +20,15 @@ public record DataHold(String unit) {
   /** Returns its place, and the one that the guard takes if the system disk cannot be written. */
   public List<String> paths() {
     return List.of(DataRecord.PATH + "-held." + unit, "/run/groundwork-data-held." + unit);
+  }
+
+  boolean isSet(NodeView node) throws IOException {
+    for (String path : paths()) {
+      if (node.stat(path) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public void set(Node node) throws IOException {

@@ -30,7 +30,10 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
   private static final int MOST = 64 << 20;
   private static final StoredReplicas NOT_COMPARED = new StoredReplicas(List.of(), List.of());
 
-  /** Afterwards only names are compared, so that a slow disk is not taken for one that hangs. */
+  /**
+   * Afterwards only names are compared, except in a restore, so that a slow disk is not taken for
+   * one that hangs.
+   */
   private static final Duration FOR_SEGMENTS = Duration.ofSeconds(4);
 
   /** Reads a directory. Nothing is compared while the broker runs, and changes its files. */
@@ -60,6 +63,7 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
             .collect(Collectors.toSet());
     List<String> incomplete = new ArrayList<>();
     String text = new String(node.read(directory + "/" + CHECKPOINT, MOST), StandardCharsets.UTF_8);
+    boolean isRestored = new DataHold("kafka.service").isSet(node);
     long deadline = System.nanoTime() + FOR_SEGMENTS.toNanos();
     // The first two lines are the version and the number of entries.
     for (String line : text.lines().skip(2).toList()) {
@@ -71,7 +75,7 @@ public record StoredReplicas(List<String> incomplete, List<String> unlisted) {
       String name = entry.group(1) + "-" + entry.group(2);
       boolean isWhole =
           names.remove(name)
-              && (System.nanoTime() - deadline > 0
+              && ((!isRestored && System.nanoTime() - deadline > 0)
                   || reaches(directory + "/" + name, Long.parseLong(entry.group(3)), node));
       if (!isWhole && !renamed.contains(name)) {
         incomplete.add(name);

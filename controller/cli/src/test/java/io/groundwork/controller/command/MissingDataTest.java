@@ -20,6 +20,8 @@ import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.facts.InstalledHost;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -196,7 +198,12 @@ class MissingDataTest {
   void loseAcceptsAnIncompleteCopyThatNoOtherMemberCanComplete() {
     record(Kind.MEMBER);
     scenario.withoutData.add(
-        Finding.error("c", RollingRestartPolicy.INCOMPLETE_CHECK, "orders-0 is cut short", "", ""));
+        Finding.error(
+            "c",
+            RollingRestartPolicy.INCOMPLETE_CHECK,
+            "orders-0 is cut short",
+            "",
+            Advice.of(AdviceStep.run("install", "--lose", NAME))));
     install("--moved", NAME);
     assertRefused("orders-0 is cut short");
 
@@ -204,6 +211,19 @@ class MissingDataTest {
     install("--lose", NAME);
     assertThat(scenario.errors()).isEmpty();
     assertThat(scenario.questions).singleElement().asString().contains("orders-0", "given up");
+  }
+
+  @Test
+  void loseForAnotherDirectoryOfTheHostDoesNotAcceptAnIncompleteCopy() {
+    scenario.withoutData.add(
+        Finding.error(
+            "c",
+            RollingRestartPolicy.INCOMPLETE_CHECK,
+            "orders-0 is cut short",
+            "",
+            Advice.of(AdviceStep.run("install", "--lose", "c:/logs"))));
+    install("--lose", NAME);
+    assertRefused("orders-0 is cut short");
   }
 
   @Test

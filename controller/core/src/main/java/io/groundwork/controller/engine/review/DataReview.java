@@ -15,6 +15,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.InvalidInputException;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The check {@link ReviewCheck#DATA}: no run goes on with a data directory that has lost its data,
@@ -83,9 +85,22 @@ final class DataReview {
     return findings;
   }
 
+  /** The finding's advice has the directories that {@code --lose} must name. */
   private Finding givenUp(Finding member, Collection<String> losses) {
+    List<String> directories =
+        Stream.ofNullable(member.advice())
+            .flatMap(advice -> advice.remedies().stream())
+            .flatMap(remedy -> remedy.steps().stream())
+            .flatMap(
+                step ->
+                    step instanceof AdviceStep.RunCommand run
+                        ? run.arguments().stream()
+                        : Stream.<String>empty())
+            .filter(argument -> argument.startsWith(member.host() + ":"))
+            .toList();
     if (!member.check().equals(RollingRestartPolicy.INCOMPLETE_CHECK)
-        || decisions.lost().stream().noneMatch(name -> name.startsWith(member.host() + ":"))) {
+        || directories.isEmpty()
+        || !decisions.lost().containsAll(directories)) {
       return member;
     }
     losses.add("On " + member.host() + ", " + member.seen() + "; that is given up.");

@@ -63,7 +63,7 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
               .filter(each -> each.inSync().isEmpty() ? !gone.isEmpty() : mayLead(each, state))
               .toList();
       if (!lost.isEmpty()) {
-        losses.add(loss(lost, gone));
+        losses.add(loss(lost, gone, state));
       }
       new RoomForReplicas(others, host, facts)
           .refusal(state, nodeQueries)
@@ -90,7 +90,14 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
    * The setting {@code unprotected} accepts that topics are offline during a restart, not that they
    * are lost; that must be accepted for this rebuild.
    */
-  private DataLoss loss(List<PartitionReplicas> lost, List<String> gone) {
+  private DataLoss loss(List<PartitionReplicas> lost, List<String> gone, AssignedPartitions state) {
+    List<Integer> down =
+        lost.stream()
+            .flatMap(each -> each.replicas().stream())
+            .filter(id -> !own.contains(id) && !state.registeredBrokers().contains(id))
+            .distinct()
+            .sorted()
+            .toList();
     TopicList topics =
         new TopicList(
             lost.stream()
@@ -105,7 +112,12 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
                 ? ", and kafka.log_dirs lack " + LogDirectoryChange.some(lost)
                 : ", and there is no data in " + String.join(", ", gone));
     String why =
-        "the broker would start with empty partitions, and the messages that only it had would be lost permanently";
+        "the broker would start with empty partitions, and the messages that only it had would be lost permanently"
+            + (down.isEmpty()
+                ? ""
+                : "; so would the replicas on the brokers "
+                    + down
+                    + ", unless you bring these back first");
     if (topics.isCut(GIVEN_UP)) {
       return new DataLoss(
           host.name(),

@@ -13,6 +13,7 @@ import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,6 +79,8 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
 
   static Optional<Finding> incomplete(BrokerData data) {
     String host = data.host().name();
+    List<String> lose = new ArrayList<>(List.of("install"));
+    data.incomplete().keySet().forEach(each -> lose.addAll(List.of("--lose", host + ":" + each)));
     return data.incomplete().keySet().stream()
         .findFirst()
         .map(
@@ -92,9 +95,7 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
                             Premise.DATA_ELSEWHERE,
                             HostTask.RESTORE_DATA.on(host, directory),
                             AdviceStep.again())
-                        .or(
-                            Premise.LOSS_ACCEPTED,
-                            AdviceStep.run("install", "--lose", host + ":" + directory))));
+                        .or(Premise.LOSS_ACCEPTED, new AdviceStep.RunCommand(lose))));
   }
 
   /** Describes a broker without data that has run, while no other broker can answer. */

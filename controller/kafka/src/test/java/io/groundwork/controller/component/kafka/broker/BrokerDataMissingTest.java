@@ -147,6 +147,16 @@ class BrokerDataMissingTest {
   }
 
   @Test
+  void aLossNamesTheStoppedBrokersWhoseReplicasWouldGoWithIt() {
+    partition("shared", "[0,2]", "[0]");
+    znodes.remove("/kafka/brokers/ids/2");
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
+        .singleElement()
+        .asString()
+        .contains("replicas on the brokers [2], unless you bring these back first");
+  }
+
+  @Test
   void aPartitionThatIsCutShortCountsAsMissing() {
     partition("alone", "[0]", "[0]");
     directories.put("/var/lib/kafka", "alone-0\nmeta.properties");
