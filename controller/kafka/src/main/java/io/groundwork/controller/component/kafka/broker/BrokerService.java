@@ -73,7 +73,7 @@ public record BrokerService(
     ArchiveFile archive = planContext.archive(broker.settings().archive());
     return new TarballService(
             NAME, broker.settings().version(), archive, unit(broker, process, protocol, archive))
-        .data(MetadataDirectory.withLogDirs(broker.settings()))
+        .data(MetadataDirectory.planned(broker.settings(), planContext.facts(broker.host())))
         .otherData(controllerData(broker.host()))
         .configuration(files(broker, process, protocol))
         .storage(storage(broker))

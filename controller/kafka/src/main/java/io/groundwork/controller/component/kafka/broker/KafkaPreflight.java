@@ -91,7 +91,7 @@ public final class KafkaPreflight {
               "Remount it with exec, or use other compression types.");
     }
     DataOverlaps.check(findings, host, facts);
-    for (String path : MetadataDirectory.withLogDirs(settings)) {
+    for (String path : MetadataDirectory.planned(settings, facts)) {
       boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);
       DataDirectoryCheck.check(
           new HostCheck(findings, host.name(), "data-owner"), facts, path, Broker.NAME, awaitsDisk);

@@ -1,7 +1,10 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.shared.setting.SettingRules;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,30 @@ public final class MetadataDirectory {
   public static List<String> withDataDir(KafkaControllerSettings settings) {
     return added(
         List.of(settings.dataDir()), settings.properties().get(RunningProcess.METADATA_DIR));
+  }
+
+  /**
+   * Returns the directories to create and format. An existing one for the metadata keeps the owner
+   * and mode that the operator gave it, and may be a link.
+   */
+  public static List<String> planned(KafkaSettings settings, Facts facts) {
+    return planned(withLogDirs(settings), settings.logDirs(), facts);
+  }
+
+  public static List<String> planned(KafkaControllerSettings settings, Facts facts) {
+    return planned(withDataDir(settings), List.of(settings.dataDir()), facts);
+  }
+
+  private static List<String> planned(List<String> all, List<String> always, Facts facts) {
+    return all.stream()
+        .filter(path -> always.contains(path) || isBlank(facts.files().get(path)))
+        .toList();
+  }
+
+  private static boolean isBlank(@Nullable FileFact directory) {
+    return directory == null
+        || (directory.type().equals("directory")
+            && Set.of("lost+found").containsAll(directory.entries()));
   }
 
   /** Returns the data directories that a process was last started with. */

@@ -123,7 +123,8 @@ public final class ControllerPhases {
     ArchiveFile archive = planContext.archive(kafka.archive());
     return new TarballService(NAME, kafka.version(), archive, unit(controller, process, archive))
         .sharingProgram(Broker.NAME)
-        .data(MetadataDirectory.withDataDir(controller.settings()))
+        .data(
+            MetadataDirectory.planned(controller.settings(), planContext.facts(controller.host())))
         .otherData(host.has(Broker.NAME) ? kafka.logDirs() : List.of())
         .directories(storageFormat.records())
         .configuration(files(controller, process))

@@ -255,7 +255,7 @@ public record StorageFormat(String clusterId, String firstControllers) {
     return storage(
         planContext,
         controller.host(),
-        MetadataDirectory.withDataDir(controller.settings()),
+        MetadataDirectory.planned(controller.settings(), planContext.facts(controller.host())),
         config,
         options);
   }
@@ -265,7 +265,11 @@ public record StorageFormat(String clusterId, String firstControllers) {
     KafkaSettings kafka = broker.settings();
     List<String> options = kafka.combined() ? laterVoter(planContext) : List.of();
     return storage(
-        planContext, broker.host(), MetadataDirectory.withLogDirs(kafka), config, options);
+        planContext,
+        broker.host(),
+        MetadataDirectory.planned(kafka, planContext.facts(broker.host())),
+        config,
+        options);
   }
 
   /** Returns the options for a controller of an existing cluster. Static voters take none. */

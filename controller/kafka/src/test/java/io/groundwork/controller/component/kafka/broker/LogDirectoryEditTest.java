@@ -216,6 +216,15 @@ class LogDirectoryEditTest {
   }
 
   @Test
+  void anExistingDirectoryForTheMetadataStaysAsItIs() {
+    cluster.set("/hosts/node2/kafka/properties", "{metadata.log.dir: /meta}");
+    cluster.facts("node2").directory("/meta", "meta.properties");
+    assertThat(cluster.resources("kafka", "node2"))
+        .extracting(Resource::id)
+        .noneMatch(id -> id.contains("/meta"));
+  }
+
+  @Test
   void newDirectoriesDoNotAllowANewId() {
     cluster
         .set(LOG_DIRS, "[/data/9]")
