@@ -156,7 +156,8 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
     scenario.limit = values(command, "--limit");
     scenario.only = values(command, "--only");
-    kafka.startsMajority = scenario.limit.size() != 1;
+    boolean startsMajority = Set.of("start", "install").contains(command.get(0)) && kafka.hosts.stream().filter(each -> kafka.voters().contains(each) || isChangeable(each)).count() > kafka.hosts.size() / 2;
+kafka.isMajorityStarting = () -> startsMajority && !scenario.events(Event.GateWaiting.class).isEmpty();
     scenario.run(operation(command));
     List<Offer> offers = new ArrayList<>();
     List<String> problems = new ArrayList<>();
@@ -171,7 +172,11 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     return new Ending(command, scenario.exit(), offers, String.join("\n", problems));
   }
 
-  private static @Nullable Offer offer(Event event) {
+  private boolean isChangeable(SimulatedHost host) {
+return host.isUsable() && (scenario.limit.isEmpty() || scenario.limit.contains(host.host()));
+}
+
+private static @Nullable Offer offer(Event event) {
     if (event instanceof Event.Failed failed) {
       return new Offer(failed.host(), failed.advice());
     } else if (event instanceof Finding finding && RunContext.isError(finding)) {

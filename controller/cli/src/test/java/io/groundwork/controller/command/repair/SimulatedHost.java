@@ -90,7 +90,11 @@ final class SimulatedHost extends FakeSession {
     return faults.contains(Damage.MACHINE_DOWN) || faults.contains(Damage.MACHINE_LOST);
   }
 
-  void requireOn() {
+  boolean isUsable() {
+return !isOff() && !faults.contains(Damage.REINSTALLED) && (!faults.contains(Damage.DISK_DEAD) || faults.contains(Damage.DISK_UNMOUNTED));
+}
+
+void requireOn() {
     if (isOff()) {
       throw new SessionException.NoAnswerException(host(), "unreachable", "no route", "Check SSH.");
     }
@@ -207,7 +211,7 @@ final class SimulatedHost extends FakeSession {
       files.put(unit.startupFile(), unit.content());
     } else if (resource instanceof Service service) {
       start(service);
-      kafka.awaitQuorum();
+      
     } else if (resource instanceof ServiceStopped stopped) {
       stop(stopped.unit());
     } else if (resource instanceof KafkaStorage storage) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,8 +45,8 @@ final class SimulatedKafka {
   /** Whether a message arrives after every change that leaves two replicas in sync. */
   boolean isWrittenTo;
 
-  /** Whether the present command may start enough voters. */
-  boolean startsMajority;
+  /** Whether a gate waits in a run that starts enough voters. */
+BooleanSupplier isMajorityStarting = () -> false;
 
   private final boolean isKraft;
   private final List<Integer> inSync = new ArrayList<>();
@@ -72,7 +73,7 @@ final class SimulatedKafka {
     return List.copyOf(inSync);
   }
 
-  private List<SimulatedHost> voters() {
+  List<SimulatedHost> voters() {
     return hosts.stream()
         .filter(each -> each.running.contains(isKraft ? Controllers.UNIT : ZooKeeper.UNIT))
         .toList();
@@ -110,10 +111,10 @@ final class SimulatedKafka {
   }
 
   /** Holds a host until its peers have started, because the time of its gates passes at once. */
-  synchronized void awaitQuorum() {
+  private synchronized void awaitQuorum() {
     long end = System.nanoTime() + PATIENCE.toNanos();
     try {
-      while (startsMajority && !hasQuorum()) {
+      while (!hasQuorum() && isMajorityStarting.getAsBoolean()) {
         assertThat(end - System.nanoTime())
             .as("the time left for a majority to start")
             .isPositive();
@@ -155,7 +156,8 @@ final class SimulatedKafka {
           ? FakeAnswers.running(7, 0L, "")
           : FakeAnswers.stopped("inactive", "dead", 60L);
     }
-    return hasQuorum() ? askQuorum(host, query) : REFUSED;
+    awaitQuorum();
+return hasQuorum() ? askQuorum(host, query) : REFUSED;
   }
 
   private Answer askQuorum(SimulatedHost host, NodeQuery<?> query) {
