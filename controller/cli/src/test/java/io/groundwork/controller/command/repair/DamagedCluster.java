@@ -156,8 +156,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
     scenario.limit = values(command, "--limit");
     scenario.only = values(command, "--only");
-    boolean startsMajority = Set.of("start", "install").contains(command.get(0)) && kafka.hosts.stream().filter(each -> kafka.voters().contains(each) || isChangeable(each)).count() > kafka.hosts.size() / 2;
-kafka.isMajorityStarting = () -> startsMajority && !scenario.events(Event.GateWaiting.class).isEmpty();
+    boolean startsMajority =
+        Set.of("start", "install").contains(command.get(0))
+            && kafka.hosts.stream()
+                    .filter(each -> kafka.voters().contains(each) || isChangeable(each))
+                    .count()
+                > kafka.hosts.size() / 2;
+    kafka.isMajorityStarting =
+        () -> startsMajority && !scenario.events(Event.GateWaiting.class).isEmpty();
     scenario.run(operation(command));
     List<Offer> offers = new ArrayList<>();
     List<String> problems = new ArrayList<>();
@@ -173,10 +179,10 @@ kafka.isMajorityStarting = () -> startsMajority && !scenario.events(Event.GateWa
   }
 
   private boolean isChangeable(SimulatedHost host) {
-return host.isUsable() && (scenario.limit.isEmpty() || scenario.limit.contains(host.host()));
-}
+    return host.isUsable() && (scenario.limit.isEmpty() || scenario.limit.contains(host.host()));
+  }
 
-private static @Nullable Offer offer(Event event) {
+  private static @Nullable Offer offer(Event event) {
     if (event instanceof Event.Failed failed) {
       return new Offer(failed.host(), failed.advice());
     } else if (event instanceof Finding finding && RunContext.isError(finding)) {

@@ -226,4 +226,18 @@ class RepairTest {
     assertThat(cluster.running(Broker.UNIT)).containsExactly("node2", "node3");
     cluster.repair("start");
   }
+
+  @Test
+  void withUncleanElectionsNoEmptyBrokerStartsBeforeTheLastOneInSync() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 5);
+    cluster.inventory.set(
+        "/components/kafka/topics",
+        "{orders: {properties: {unclean.leader.election.enable: true}}}");
+    cluster.damage("node1", DATA_EMPTIED);
+    cluster.damage("node2", DATA_EMPTIED);
+    cluster.damage("node3", MACHINE_DOWN);
+
+    assertThat(cluster.expect(4, "rebuild --host node1").problems()).contains("unclean-election");
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node4", "node5");
+  }
 }

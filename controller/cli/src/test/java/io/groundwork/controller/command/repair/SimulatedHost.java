@@ -91,10 +91,12 @@ final class SimulatedHost extends FakeSession {
   }
 
   boolean isUsable() {
-return !isOff() && !faults.contains(Damage.REINSTALLED) && (!faults.contains(Damage.DISK_DEAD) || faults.contains(Damage.DISK_UNMOUNTED));
-}
+    return !isOff()
+        && !faults.contains(Damage.REINSTALLED)
+        && (!faults.contains(Damage.DISK_DEAD) || faults.contains(Damage.DISK_UNMOUNTED));
+  }
 
-void requireOn() {
+  void requireOn() {
     if (isOff()) {
       throw new SessionException.NoAnswerException(host(), "unreachable", "no route", "Check SSH.");
     }
@@ -211,7 +213,7 @@ void requireOn() {
       files.put(unit.startupFile(), unit.content());
     } else if (resource instanceof Service service) {
       start(service);
-      
+
     } else if (resource instanceof ServiceStopped stopped) {
       stop(stopped.unit());
     } else if (resource instanceof KafkaStorage storage) {

@@ -46,7 +46,7 @@ final class SimulatedKafka {
   boolean isWrittenTo;
 
   /** Whether a gate waits in a run that starts enough voters. */
-BooleanSupplier isMajorityStarting = () -> false;
+  BooleanSupplier isMajorityStarting = () -> false;
 
   private final boolean isKraft;
   private final List<Integer> inSync = new ArrayList<>();
@@ -157,7 +157,7 @@ BooleanSupplier isMajorityStarting = () -> false;
           : FakeAnswers.stopped("inactive", "dead", 60L);
     }
     awaitQuorum();
-return hasQuorum() ? askQuorum(host, query) : REFUSED;
+    return hasQuorum() ? askQuorum(host, query) : REFUSED;
   }
 
   private Answer askQuorum(SimulatedHost host, NodeQuery<?> query) {

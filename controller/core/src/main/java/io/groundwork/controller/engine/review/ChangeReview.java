@@ -178,7 +178,7 @@ public final class ChangeReview {
       C change = planner.apply(hosts.forRepair(repair.leftDown()));
       // With nothing else to do, the review of the whole change says what the missing data costs.
       boolean isFutile =
-          change.isEmpty() && hosts.unreachable().isEmpty() && repair.lacksOnlyData();
+          !change.plan().hasDrift() && hosts.unreachable().isEmpty() && repair.lacksOnlyData();
       if (change.isRepair() && !isFutile) {
         return Optional.of(change);
       }

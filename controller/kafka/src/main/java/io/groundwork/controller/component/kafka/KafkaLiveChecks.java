@@ -98,7 +98,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     if (handBack != null) {
       checkHandBack(handBack, nodeQueries, findings);
     } else if (brokers != null && component.equals(Broker.NAME)) {
-      new AwayBrokers(planContext, brokers).checkStart(findings);
+      new AwayBrokers(planContext, brokers).checkStart(nodeQueries, findings);
       new TopicChecks(planContext, brokers, drifted).check(nodeQueries, findings);
       if (drifted.keySet().stream().noneMatch(KafkaTopics.class::isInstance)) {
         StoredSettings.checkUnchangedTopics(planContext, brokers, nodeQueries, findings);

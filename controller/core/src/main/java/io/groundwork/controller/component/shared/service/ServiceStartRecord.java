@@ -60,8 +60,9 @@ public record ServiceStartRecord(String unitFile) {
 
   /** Returns a system property of the JVM; null if it was not set. */
   public @Nullable String property(String name) {
-if (!unitFile.contains(name)) { return null; // The usual case, and the pattern is slow on a whole unit.
-}
+    if (!unitFile.contains(name)) {
+      return null; // The usual case, and the pattern is slow on a whole unit.
+    }
     Matcher option = Pattern.compile("\\s-D" + Pattern.quote(name) + "=(\\S+)").matcher(unitFile);
     return option.find() ? option.group(1) : null;
   }

@@ -46,7 +46,7 @@ record SurvivorsElected(KafkaMemberRecovery recovery, Facts facts, Set<String> t
 
   @Override
   public String name() {
-    return "surviving replicas lead";
+    return "largest surviving replicas lead";
   }
 
   @Override

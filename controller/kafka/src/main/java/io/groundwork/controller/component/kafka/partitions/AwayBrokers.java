@@ -1,11 +1,14 @@
 package io.groundwork.controller.component.kafka.partitions;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
@@ -15,6 +18,7 @@ import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,30 +68,61 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
    * Refuses a start after which Kafka would elect out-of-date replicas by itself. Each error
    * belongs to a broker that is away, so a limit that excludes it accepts the loss.
    */
-  public void checkStart(Findings findings) {
-    boolean electsAnyReplica =
-        Stream.of(
-                brokers.all().stream().map(each -> each.settings().properties()),
-                Controllers.hosts(planContext.inventory()).stream()
-                    .map(each -> Controllers.settings(each).properties()),
-                TopicSettings.of(planContext.inventory()).values().stream()
-                    .map(TopicSettings::properties))
-            .flatMap(Function.identity())
-            .anyMatch(properties -> Boolean.parseBoolean(properties.get(UNCLEAN)));
-    if (!electsAnyReplica
-        || brokers.reachable().stream().anyMatch(each -> each.process().isListening())) {
+  public void checkStart(NodeQueries nodeQueries, Findings findings) {
+    List<Broker> starting =
+        brokers.reachable().stream().filter(each -> !each.process().isListening()).toList();
+    if (hosts().isEmpty()
+        || starting.isEmpty()
+        || !electsAnyReplica()
+        || !mayBeElected(starting, nodeQueries)) {
       return;
     }
     List<String> others = new ArrayList<>(planContext.facts().keySet());
     others.removeAll(hosts());
+    String seen = "brokers would start without this one, and " + UNCLEAN + " is set";
+    String why =
+        "unless it is brought back first, Kafka may elect an out-of-date replica, and delete the newest messages";
+    boolean haveData = starting.stream().noneMatch(each -> each.logDirectories().lacksData());
     for (String host : hosts()) {
-      new HostCheck(findings, host, "unclean-election")
-          .error(
-              "the brokers would start without this one, and " + UNCLEAN + " is set",
-              "unless it is brought back first, Kafka may elect an out-of-date replica, and delete the newest messages",
-              Advice.when(
+      Advice advice =
+          haveData
+              ? Advice.when(
                   Premise.LOSS_ACCEPTED,
-                  AdviceStep.run("start", "--limit", String.join(",", others))));
+                  AdviceStep.run("start", "--limit", String.join(",", others)))
+              : Advice.of(AdviceStep.run("start", "--limit", host), AdviceStep.again());
+      new HostCheck(findings, host, "unclean-election").error(seen, why, advice);
     }
+  }
+
+  /** Checks for a partition of these brokers that only one that is away has in sync. */
+  private boolean mayBeElected(List<Broker> starting, NodeQueries nodeQueries) {
+    if (starting.size() == brokers.reachable().size()) {
+      return true;
+    }
+    List<Integer> ids = starting.stream().map(Broker::id).toList();
+    try {
+      Answer.AssignedPartitions state =
+          PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeQueries);
+      return state.partitions().stream()
+          .map(Answer.PartitionReplicas::inSync)
+          .anyMatch(
+              inSync ->
+                  Collections.disjoint(inSync, state.registeredBrokers())
+                      && Collections.disjoint(inSync, ids));
+    } catch (UnreadableException e) {
+      return true; // Without an answer, the risk cannot be ruled out.
+    }
+  }
+
+  /** Checks whether the inventory lets Kafka elect replicas that are not in sync. */
+  public boolean electsAnyReplica() {
+    return Stream.of(
+            brokers.all().stream().map(each -> each.settings().properties()),
+            Controllers.hosts(planContext.inventory()).stream()
+                .map(each -> Controllers.settings(each).properties()),
+            TopicSettings.of(planContext.inventory()).values().stream()
+                .map(TopicSettings::properties))
+        .flatMap(Function.identity())
+        .anyMatch(properties -> Boolean.parseBoolean(properties.get(UNCLEAN)));
   }
 }
