@@ -45,7 +45,7 @@ public record DataGuard(DataRecord record) {
 
       # Prints why the path does not have the recorded data; nothing if it has.
       difference() {
-        first=$(find "$path/" -name lost+found -prune -o ! -type d -print -quit 2>/dev/null || echo unreadable)
+        first=$(find "$path/" -name lost+found -prune -o ! -type d ! -name 'groundwork-reserve.*' -print -quit 2>/dev/null || echo unreadable)
         if [ ! -d "$path" ]; then
           # The kubelet itself refuses a missing volume, and goes on with the other pods.
           case $kind/$expected in volume/* | pod_store/* | */nothing) ;; *) echo 'is gone' ;; esac
@@ -68,6 +68,13 @@ public record DataGuard(DataRecord record) {
         done)
       }
 
+      # A recovery that fails on a full disk can be marked as a clean stop. Kafka would then read the
+      # timestamp 0 from an index that still has its initial size, and delete the segment as expired.
+      force_recovery() {
+        [ -f "$path/.kafka_cleanshutdown" ] || return 0
+        open=$(timeout 5 find "$path/" -maxdepth 2 -name '*.timeindex' -size 10485756c ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' -print -quit)
+        [ -z "$open" ] || rm -f "$path/.kafka_cleanshutdown"
+      }
       before=$([ "$1" != nfs-server.service ] || cat "$exports" 2>/dev/null)
       lines=$(printf '%s\\n' "$before" | sed 's/^# data gone: //')
       failed=0
@@ -75,6 +82,7 @@ public record DataGuard(DataRecord record) {
         [ "$unit" = "$1" ] && [ "$use" = used ] && [ "$kind" != scratch ] || continue
         disk=$(mounted TARGET "$mount")
         why=$(difference)
+        [ -n "$why" ] || [ "$kind" != member ] || force_recovery
         [ -n "$why" ] || continue
         echo "data-gone: $path $why; its data was on $mount. Mount the disk, or run groundwork plan." >&2
         if [ "$kind" = export ]; then withhold; else failed=1; fi

@@ -19,6 +19,7 @@ public record LogSegment(String directory, long baseOffset) {
   private static final int AFTER_LENGTH = 12;
   private static final int MAGIC = 16;
   private static final int LAST_OFFSET_DELTA = 23;
+  private static final int MAX_TIMESTAMP = 35;
   private static final int HEADER = 43;
 
   /** Returns the segments among the sorted files of a partition, the oldest first. */
@@ -45,11 +46,11 @@ public record LogSegment(String directory, long baseOffset) {
     }
     ByteBuffer entry = lastEntry("index", 8, node);
     if (entry.limit() < 8) {
-      return bytes(node) <= CHUNK * 32 && endOffset(0, node) < offset;
+      return bytes(node) <= CHUNK * 32 && endOffset(node) < offset;
     }
     // An index that was still open ends with zeros.
     return entry.getLong(0) > 0
-        && endOffset(Integer.toUnsignedLong(entry.getInt(4)), node) < offset;
+        && scan(Integer.toUnsignedLong(entry.getInt(4)), Long.MAX_VALUE, node).endOffset() < offset;
   }
 
   private ByteBuffer lastEntry(String index, int size, NodeView node) throws IOException {
@@ -57,14 +58,44 @@ public record LogSegment(String directory, long baseOffset) {
         node.stat(file(index)) == null ? new byte[0] : node.readEnd(file(index), size));
   }
 
-  /** Returns the offset after the last complete batch, reading from the position of a batch. */
-  private long endOffset(long from, NodeView node) throws IOException {
+  /** Returns the offset after its last complete batch. */
+  public long endOffset(NodeView node) throws IOException {
+    return scan(0, Long.MAX_VALUE, node).endOffset();
+  }
+
+  /**
+   * Checks whether all its messages are older than a time. Without timestamps, that of the file
+   * counts, as in Kafka.
+   *
+   * @param isActive whether it is the newest segment, whose time index may be behind
+   */
+  boolean isOlderThan(long epochMillis, boolean isActive, NodeView node) throws IOException {
+    ByteBuffer entry = lastEntry("timeindex", 12, node);
+    long newest =
+        isActive || entry.limit() < 12 || entry.getLong(0) <= 0
+            ? scan(0, epochMillis, node).newestMillis()
+            : entry.getLong(0);
+    PathStatus status = node.stat(file("log"));
+    return status != null && (newest > 0 ? newest : status.mtimeMillis()) < epochMillis;
+  }
+
+  /** Checks whether its time index was never closed, and so ends with zeros. */
+  public boolean hasOpenTimeIndex(NodeView node) throws IOException {
+    ByteBuffer entry = lastEntry("timeindex", 12, node);
+    return entry.limit() == 12 && entry.getLong(0) == 0;
+  }
+
+  private record Batches(long endOffset, long newestMillis) {}
+
+  /** Reads the complete batches from the position of one, until one has reached a time. */
+  private Batches scan(long from, long untilMillis, NodeView node) throws IOException {
+    long newest = -1;
     long size = bytes(node);
     long end = baseOffset;
     ByteBuffer chunk = ByteBuffer.allocate(0);
     long chunkStart = from;
     long position = from;
-    while (position + MAGIC < size) {
+    while (position + MAGIC < size && newest < untilMillis) {
       if (position + HEADER > chunkStart + chunk.limit()) {
         chunk = ByteBuffer.wrap(Arrays.copyOf(node.readAt(file("log"), position, CHUNK), CHUNK));
         chunkStart = position;
@@ -78,7 +109,8 @@ public record LogSegment(String directory, long baseOffset) {
       // The formats before Kafka 0.11 begin with their last offset.
       boolean isBatch = chunk.get(at + MAGIC) >= 2;
       end = chunk.getLong(at) + (isBatch ? chunk.getInt(at + LAST_OFFSET_DELTA) : 0) + 1;
+      newest = Math.max(newest, isBatch ? chunk.getLong(at + MAX_TIMESTAMP) : -1);
     }
-    return end;
+    return new Batches(end, newest);
   }
 }

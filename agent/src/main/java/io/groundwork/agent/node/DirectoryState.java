@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param inode 0 for a missing directory
  */
 public record DirectoryState(FileSystemId fileSystem, Content content, long inode) {
+  /**
+   * Begins the names of the files that only reserve space, and are no content. With a dash, they
+   * would be named like partitions.
+   */
+  public static final String RESERVE = "groundwork-reserve.";
+
   private static final String NO_UUID = "-";
 
   /**

@@ -36,6 +36,7 @@ final class DirectoryStates {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
         if (!entry.endsWith("lost+found")
+            && !String.valueOf(entry.getFileName()).startsWith(DirectoryState.RESERVE)
             && (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
                 || content(entry) == Content.FILLED)) {
           return Content.FILLED;

@@ -129,7 +129,7 @@ public sealed interface Answer
   /** The ids of brokers and the names of topics that have a throttle. */
   record Throttled(List<Integer> brokers, List<String> topics) implements Answer {}
 
-  /** Bytes by the path of a directory. */
+  /** Bytes by the path of a directory, or by topic. */
   record Sizes(Map<String, Long> bytes) implements Answer {}
 
   /** The file systems of directories. */

@@ -224,6 +224,11 @@ public sealed interface NodeQuery<A extends Answer>
   record DeletedReplicas(List<String> directories, int timeoutMillis)
       implements OfHost<Answer.Sizes> {}
 
+  /** Measures, by topic, the segments in log directories that lie beyond these limits. */
+  record ExpiredBytes(
+      List<String> directories, Map<String, RetentionLimit> limits, int timeoutMillis)
+      implements OfHost<Answer.Sizes> {}
+
   /** Reads the topic ids that these log directories have. */
   record TopicIds(List<String> directories, int timeoutMillis)
       implements OfHost<HostAnswer.TopicIds> {}

@@ -1,5 +1,6 @@
 package io.groundwork.agent.topics;
 
+import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.query.TopicState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,6 +57,11 @@ public record RetentionPolicy(long millis, long bytes, String cleanup) {
   /** Returns the size above which a partition loses its oldest messages. */
   public long maxSize() {
     return deletes() ? bytes : UNLIMITED;
+  }
+
+  /** Returns what it keeps at a time. */
+  public RetentionLimit at(long epochMillis) {
+    return new RetentionLimit(Math.max(0, epochMillis - maxAge()), maxSize());
   }
 
   /** Checks whether it deletes messages by their age or size at all. */

@@ -3,6 +3,7 @@ package io.groundwork.agent.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.DataDirectory.Kind;
+import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.node.LiveView;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class DataGuardTest {
           data.resolve("file"), Files.createDirectories(data.resolve("a/b")).resolve("file"));
     }
     if (event.equals("emptied")) {
-      Files.delete(data.resolve("file"));
+      Files.move(data.resolve("file"), data.resolve(DirectoryState.RESERVE + 1));
     }
   }
 
@@ -132,6 +133,16 @@ class DataGuardTest {
     Files.createFile(Files.createDirectories(data).resolve("meta.properties"));
     assertThat(guard(entry(kind, UNIT, fileSystem("nothing")), UNIT)).isEqualTo(exit);
     assertThat(guard(entry, "other.service")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, true", "10485756, false"})
+  void aStopThatLeftATimeIndexOpenDoesNotCountAsClean(int bytes, boolean isClean) throws Exception {
+    Path marker = Files.createFile(data.resolve(".kafka_cleanshutdown"));
+    Files.write(
+        Files.createDirectory(data.resolve("orders-0")).resolve("0.timeindex"), new byte[bytes]);
+    assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
+    assertThat(Files.exists(marker)).isEqualTo(isClean);
   }
 
   @Test

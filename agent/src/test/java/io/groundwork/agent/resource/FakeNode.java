@@ -68,7 +68,8 @@ public final class FakeNode extends GoldenCaseState implements Node {
 
   @Override
   public byte[] readEnd(String path, int limit) {
-    throw new AssertionError("not scripted: end of " + path);
+    byte[] all = file(path).content().replace("\\0", "\0").getBytes(StandardCharsets.UTF_8);
+return Arrays.copyOfRange(all, Math.max(0, all.length - limit), all.length);
   }
 
   @Override
@@ -115,7 +116,8 @@ public final class FakeNode extends GoldenCaseState implements Node {
 
   @Override
   public FileSystemSpace space(String path) {
-    throw new AssertionError("not scripted: space " + path);
+    String[] bytes = fact("space " + path).split(" ", -1);
+return new FileSystemSpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
   }
 
   @Override
@@ -184,7 +186,7 @@ public final class FakeNode extends GoldenCaseState implements Node {
 
   @Override
   public DirectoryState directoryState(String path) {
-    throw new AssertionError("not scripted: state of " + path);
+    return new DirectoryState(new DirectoryState.FileSystemId(fact("filled-on " + path), "xfs", null), DirectoryState.Content.FILLED, 0);
   }
 
   @Override

@@ -3,11 +3,15 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.ExpiredSegments;
+import io.groundwork.agent.data.LogSegment;
+import io.groundwork.agent.data.SegmentFiles;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.QuotaQuery.Quota;
+import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.agent.resource.Service.ServiceStopped;
@@ -247,9 +251,15 @@ class ResourceRulesTest {
         new Link.Reverted("/opt/tool/current", "1.0"),
         new Archive.Reverted("/opt/tool/1.0"),
         new File.Reverted("/etc/kafka/server.properties", "broker.id=1\n"),
+        new OpenIndexesDeleted(List.of("/full")),
+        new SegmentsDeleted(
+            "full.service",
+            new ExpiredSegments(List.of("/full"), Map.of("junk", new RetentionLimit(0, 0)))),
         new Directory.Reverted("/var/lib/kafka", true),
         new ClusterFilesDeleted("/var/lib/zookeeper", DataEntries.Content.ZOOKEEPER_DATA),
-        new User.Reverted("kafka", "/var/lib/kafka", List.of("/var/lib/kafka")));
+        new User.Reverted("kafka", "/var/lib/kafka", List.of("/var/lib/kafka")),
+        new DiskReserve(List.of("/full"), "kafka"),
+        DiskReserve.Released.all(List.of("/full")));
   }
 
   static Archive archive(byte[] tarball) {
@@ -307,6 +317,8 @@ class ResourceRulesTest {
     rival.active = "active";
     rival.enabled = true;
     machine.former.install();
+    SegmentFiles.write(machine.at("/full/junk-0"), 0, 1);
+    machine.put(new LogSegment("/full/junk-0", 0).file("timeindex"), "\0".repeat(24));
     LiveNode node = machine.node();
     for (Resource earlier : resources()) {
       if (earlier.equals(resource)) {

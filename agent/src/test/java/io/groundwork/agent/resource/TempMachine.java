@@ -286,6 +286,9 @@ public final class TempMachine implements CommandRunner {
         put("/var/lib/kafka/meta.properties", "cluster.id=" + cluster + "\ndirectory.id=d1\n");
         yield new CommandResult(0, "");
       }
+      case "fallocate" ->
+          new SystemCommands()
+              .run(limit, List.of("truncate", "-s", argv.get(2), root + argv.get(3)));
       case "firewall-cmd" -> firewalld.run(argv);
       case "blkid", "wipefs", "mkfs.xfs", "mount" -> disks.run(argv);
       case "ctr", "kubeadm", "kubectl", "ip" -> kubernetes.run(argv);

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.diagnosis.ProcessHealthReader;
 import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
@@ -87,6 +88,7 @@ public final class QueryHandler implements AutoCloseable {
         NodeQuery.DiskUsage.class,
         q -> new DiskFree(new LiveView(), new SystemCommands()).answer(q));
     on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
+    on(NodeQuery.ExpiredBytes.class, q -> ExpiredSegments.answer(q, new LiveView()));
     on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
     on(NodeQuery.ConfigurationText.class, q -> ConfigurationTextReader.answer(q, new LiveView()));
     on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));

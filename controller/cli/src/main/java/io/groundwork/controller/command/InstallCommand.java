@@ -173,6 +173,9 @@ public final class InstallCommand extends HostCommand {
             context, ChangingCommand.INSTALL, renamedFrom, new DataDecisions(lost, moved));
     PlanContext reached = withSavedValues(preflight.prepareRepair(Access.CHANGE));
     preflight.reportVulnerabilities(reached);
+    if (savedPlan == null) {
+      reached = SpaceRelief.announce(context, reached).apply(consent);
+    }
     InstallChange change =
         preflight.observe(reached, hosts -> review.require(hosts, fit -> plan(context, fit)));
     review.confirm(consent, announce(context, change));

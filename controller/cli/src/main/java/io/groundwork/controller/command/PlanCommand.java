@@ -81,6 +81,9 @@ public final class PlanCommand extends HostCommand {
     PlanContext all = preflight.prepareReadOnlyPlanContext(Access.READ);
 
     preflight.reportVulnerabilities(all);
+    if (out == null && SpaceRelief.announce(context, all).reportDrift()) {
+      return;
+    }
     ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL);
     MeasuredPlan measured = preflight.observeReadOnly(all, hosts -> look(context, review, hosts));
     ClusterPlan plan = measured.change().plan();

@@ -29,6 +29,9 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     DATA_COPIED("If you have copied the data there, "),
     DATA_LOST("If the data is lost, "),
     RETIRED_BY_MISTAKE("If it was retired by mistake, "),
+
+    OLD_MESSAGES_UNNEEDED("To give up its older messages, "),
+    TOPIC_UNNEEDED("To give up the whole topic, "),
     LOSS_ACCEPTED("To accept the loss, "),
     FORMER_NAME_WANTED("To give the machine its own name back, "),
     PRESENT_NAME_WANTED("To leave it so, "),

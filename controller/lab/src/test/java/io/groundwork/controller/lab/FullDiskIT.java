@@ -58,12 +58,10 @@ class FullDiskIT {
   }
 
   private void aTopicIsGivenUp() {
-    TopicPartition junk = fill("junk");
+    var unused = fill("junk");
     anEnlargedDiskIsNotBlamed();
 
     assertThat(run(3, "install")).contains("the disk is full", "docs/runbook-disk.md");
-    lab.asRoot("node1", "systemctl stop kafka; cd /data/2/" + junk + " && rm 0*");
-    run(0, "install");
     inventory.remove(TOPICS + "/junk");
     run(0, "remove", "--topic", "junk", "--yes");
   }
@@ -83,23 +81,16 @@ class FullDiskIT {
   private void theOldestSegmentsAreGivenUp() throws Exception {
     TopicPartition logs = fill("logs");
 
-    lab.asRoot(
-        "node1",
-        """
-        systemctl stop kafka
-        du -sm /data/2/*-* | sort -n | tail -n 3
-        cd /data/2/%s && for log in $(ls *.log | head -n -1 | head -n 3); do rm "${log%%.log}".*; done
-        """
-            .formatted(logs));
-    run(0, "install");
-
-    // A segment has 39 messages, and the disk had more than 550.
-    assertThat(offset(logs, OffsetSpec.earliest())).isEqualTo(3 * 39);
-    assertThat(offset(logs, OffsetSpec.latest())).isGreaterThan(550);
     inventory
         .set(TOPICS + "/logs/properties/retention.bytes", "100000000")
         .set(TOPICS + "/logs/accept", "[retention.bytes/100000000]");
+    assertThat(run(2, "plan")).contains("beyond the retention of logs");
     run(0, "install");
+
+    // A segment has 39 messages, the limit is 200, and the disk had more than 550.
+    long end = offset(logs, OffsetSpec.latest());
+    assertThat(end).isGreaterThan(550);
+    assertThat(end - offset(logs, OffsetSpec.earliest())).isBetween(200L, 239L);
   }
 
   /** Writes to a partition on the small disk until the broker takes its directory offline. */

@@ -158,7 +158,7 @@ class HealthIT {
         "systemctl stop hang; cd /var/lib; rm -r groundwork/{agent,probe}/*; mount -o bind,ro groundwork groundwork");
     lab.asRoot(
         "node3",
-        "cd /var/lib; cp -a groundwork /root/; rm -rf /root/groundwork/{agent,probe,lock}; mount -t tmpfs -o size=20m full groundwork; cp -a /root/groundwork .; ! cat /dev/zero >groundwork/filler");
+        "cd /var/lib; cp -a groundwork /root/; rm -rf /root/groundwork/{agent,probe,lock,*-reserve.*}; mount -t tmpfs -o size=20m full groundwork; cp -a /root/groundwork .; ! cat /dev/zero >groundwork/filler");
     run(0, "stop --only kafka --limit node1");
     assertThat(run(3, "status"))
         .contains(

@@ -50,7 +50,9 @@ final class ScriptedOperator extends AdviceFollower {
         output.events().stream()
             .filter(
                 each ->
-                    each.path("level").asText().equals("error")
+                    each.has("advice")
+                        || each.path("level").asText().equals("warning")
+                        || each.path("level").asText().equals("error")
                         || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));

@@ -36,7 +36,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Deletes one topic: shows what it holds and who reads it, refuses while it is in use, and asks for
@@ -64,6 +66,12 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
           "no host has the role kafka", "Delete topics of other brokers with kafka-topics.sh.");
     }
     requireNoOwner(context, KafkaOwnership.known(planContext));
+    Optional<TopicOnFullDisks> full = TopicOnFullDisks.find(context, planContext, topic);
+    if (full.isPresent() && !full.get().isServed()) {
+      removeUnserved(context, review, full.get());
+      planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
+      return;
+    }
     Brokers brokers =
         Brokers.of(planContext)
             .filter(ClusterTopics::canBeRead)
@@ -76,7 +84,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
       if (state != null) {
         requireNoUnlistedOwner(context, planContext, brokers);
         new TopicRemoval(brokers, topic).offlinePartitions(state).ifPresent(context::report);
-        remove(context, review, brokers, reader);
+        remove(context, review, brokers, reader, full);
       } else {
         reportMissing(context, topics.others());
       }
@@ -146,7 +154,12 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
             + " does not exist; delete it from kafka.topics, or install creates it");
   }
 
-  private void remove(RunContext context, ChangeReview review, Brokers brokers, TopicReader reader)
+  private void remove(
+      RunContext context,
+      ChangeReview review,
+      Brokers brokers,
+      TopicReader reader,
+      Optional<TopicOnFullDisks> full)
       throws IOException {
     TopicRemoval removal = new TopicRemoval(brokers, topic);
     TopicContents first = measure(reader);
@@ -156,10 +169,36 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     watch(context);
     requireUnused(context, first, measure(reader));
     if (!dryRun) {
-      review.confirm(
-          consent, List.of("The topic " + topic + " and its messages will be deleted for good."));
+      review.confirm(consent, question(full));
       requireUnused(context, first, measure(reader));
       context.cancellation().throwIfCancelled();
+      full.ifPresent(TopicOnFullDisks::free);
+    }
+    delete(context, brokers);
+  }
+
+  private void removeUnserved(RunContext context, ChangeReview review, TopicOnFullDisks full) {
+    Brokers brokers = full.disks().brokers();
+    requireNoUnlistedOwner(context, full.disks().hosts(), brokers);
+    new TopicRemoval(brokers, topic).comebacks(isListed(context)).forEach(context::report);
+    note(context, "its brokers do not answer, so its readers and producers are unknown");
+    if (!dryRun) {
+      review.confirm(consent, question(Optional.of(full)));
+      full.free();
+    }
+    delete(context, brokers);
+  }
+
+  private List<String> question(Optional<TopicOnFullDisks> full) {
+    return Stream.concat(
+            full.map(each -> each.disks().restarts()).stream(),
+            Stream.of("The topic " + topic + " and its messages will be deleted for good."))
+        .toList();
+  }
+
+  private void delete(RunContext context, Brokers brokers) {
+    TopicRemoval removal = new TopicRemoval(brokers, topic);
+    if (!dryRun) {
       context.hostOutcomes().markChanged(brokers.queryHost());
       new GateRunner(context).run(List.of(removal.step()));
       new GateRunner(context).requireOpen(List.of(removal.goneGate()));

@@ -14,6 +14,7 @@ public enum ChangingCommand {
   REMOVE_HOST,
   /** {@code remove --host --gone}. */
   REMOVE_DEAD_HOST,
+  /** Also the deletion of expired messages from full disks, before an install. */
   REMOVE_TOPIC,
   REMOVE_CONNECTOR,
   RESTART_CONNECTOR,

@@ -47,12 +47,16 @@ record RunRecords(
       cluster.apply(List.of(hosts.installing(change.plan(), target, marks)));
     }
     cluster.apply(List.of(data.pending(), hosts.installed()));
+    cluster.apply(
+        new DiskReserves(context, change.plan().planContext())
+            .restore(change.plan().itemsByHost().keySet()));
   }
 
   /** Records a removal that has been carried out. */
   void release(IntendedChange change) {
     IntendedChange.Removal removal = change.removal();
     if (removal != null) {
+      cluster.apply(new DiskReserves(context, removal.planContext()).release(removal));
       if (command != ChangingCommand.HAND_BACK) {
         cluster.apply(List.of(data.release(removal, !change.deletesData())));
       }

@@ -4,9 +4,11 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.DiskRelief;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
@@ -21,6 +23,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.accounts.AccountStages;
 import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
@@ -52,6 +55,9 @@ import io.groundwork.controller.component.kafka.migration.MigrationValidation;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
+import io.groundwork.controller.component.kafka.topics.FullBroker;
+import io.groundwork.controller.component.kafka.topics.FullDisks;
+import io.groundwork.controller.component.kafka.topics.RetentionRelief;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
@@ -64,12 +70,13 @@ import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
-public final class KafkaComponent implements MemberComponent, InstalledValues {
+public final class KafkaComponent implements MemberComponent, InstalledValues, DiskRelief {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -201,6 +208,16 @@ public final class KafkaComponent implements MemberComponent, InstalledValues {
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return new KafkaLiveChecks(planContext, Broker.NAME);
+  }
+
+  @Override
+  public DiskReserve reserve(Host host) {
+    return FullBroker.reserve(host);
+  }
+
+  @Override
+  public Optional<Stage> relief(RunControl run, PlanContext hosts) {
+    return FullDisks.of(run, hosts).flatMap(disks -> new RetentionRelief(disks).stage());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.DirectoryContent;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.inventory.Host;
@@ -97,6 +98,9 @@ public final class LogDirectoryCheck {
   }
 
   private static boolean isKafkas(String name) {
-    return FILES.contains(name) || name.endsWith(".tmp") || PARTITION.matcher(name).matches();
+    return FILES.contains(name)
+        || name.startsWith(DirectoryState.RESERVE)
+        || name.endsWith(".tmp")
+        || PARTITION.matcher(name).matches();
   }
 }

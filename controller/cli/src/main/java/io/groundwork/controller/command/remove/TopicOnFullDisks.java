@@ -1,0 +1,75 @@
+package io.groundwork.controller.command.remove;
+
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.topics.FullDisks;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.StageControl;
+import io.groundwork.controller.report.Format;
+import io.groundwork.controller.report.RunAbortedException;
+import java.util.Map;
+import java.util.Optional;
+
+/** The replicas of a topic on full disks, whose brokers cannot delete them by themselves. */
+record TopicOnFullDisks(RunContext context, FullDisks disks, String topic) {
+  /** Reports their size; empty if no full disk has messages of the topic. */
+  static Optional<TopicOnFullDisks> find(RunContext context, PlanContext hosts, String topic) {
+    return FullDisks.of(new StageControl(context), hosts)
+        .filter(
+            disks ->
+                disks.brokers().all().stream()
+                    .noneMatch(
+                        each ->
+                            "false"
+                                .equalsIgnoreCase(
+                                    each.settings().properties().get("delete.topic.enable"))))
+        .map(disks -> new TopicOnFullDisks(context, disks, topic))
+        .filter(TopicOnFullDisks::reportSize);
+  }
+
+  private boolean reportSize() {
+    try {
+      Long bytes = disks.expiredBytes(Map.of(topic, FullDisks.KEEP_NOTHING)).get(topic);
+      if (bytes != null) {
+        context.note(
+            null,
+            Broker.NAME,
+            topic
+                + " has "
+                + Format.bytes(bytes)
+                + " on the full disks of "
+                + disks.names()
+                + "; these brokers restart without it");
+      }
+      return bytes != null;
+    } catch (UnreadableException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /** Checks whether other brokers can say what the topic holds, and who uses it. */
+  boolean isServed() {
+    return disks.canShowClients(topic);
+  }
+
+  /** Empties the replicas, and starts their brokers. */
+  void free() {
+    try {
+      if (disks.full().size() > 1 || !isServed()) {
+        disks.startOthers();
+      }
+      disks.free(Map.of(topic, FullDisks.KEEP_NOTHING));
+    } catch (UnreadableException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private RunAbortedException unreadable(UnreadableException cause) {
+    return context.refuse(
+        null,
+        "topic " + topic + " not deleted",
+        "its replicas on the full disks of " + disks.names() + " cannot be read: " + cause.why(),
+        "Check these disks, then run the command again.");
+  }
+}

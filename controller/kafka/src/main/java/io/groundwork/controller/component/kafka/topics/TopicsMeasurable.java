@@ -1,0 +1,54 @@
+package io.groundwork.controller.component.kafka.topics;
+
+import io.groundwork.agent.query.TopicState;
+import io.groundwork.agent.topics.TopicReader;
+import io.groundwork.controller.component.Gate.Suspect;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaGate;
+import io.groundwork.controller.report.Format;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Passes when the cluster can say what these topics hold, which their review needs. */
+record TopicsMeasurable(Brokers brokers, List<String> topics) implements KafkaGate {
+  @Override
+  public String name() {
+    return "topics answer";
+  }
+
+  /** Allows for the recovery of the logs after a crash. */
+  @Override
+  public Duration timeout() {
+    return Duration.ofMinutes(10);
+  }
+
+  /** Empty, because the others can answer for a broker whose disk runs full again. */
+  @Override
+  public List<Suspect> suspects() {
+    return List.of();
+  }
+
+  @Override
+  public Verdict check(NodeQueries nodeQueries) {
+    TopicReader reader = ClusterTopics.reader(brokers, nodeQueries);
+    try {
+      Map<String, TopicState> states = reader.locate(topics).byName();
+      if (states.values().stream()
+          .flatMap(each -> each.partitions().stream())
+          .anyMatch(each -> each.leader() < 0)) {
+        return new Verdict.NotYet("a partition of " + Format.shortList(topics) + " has no leader");
+      }
+      // With ZooKeeper, a broker knows no topic in its first seconds.
+      return states.isEmpty()
+          ? new Verdict.NotYet("no broker knows " + Format.shortList(topics))
+          : new Verdict.Pass(
+              Format.count(reader.measure(List.copyOf(states.keySet()), Map.of()).size(), "topic"));
+    } catch (IOException e) {
+      return ClusterTopics.closed(e);
+    }
+  }
+}
