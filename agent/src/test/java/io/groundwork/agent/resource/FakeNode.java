@@ -69,7 +69,7 @@ public final class FakeNode extends GoldenCaseState implements Node {
   @Override
   public byte[] readEnd(String path, int limit) {
     byte[] all = file(path).content().replace("\\0", "\0").getBytes(StandardCharsets.UTF_8);
-return Arrays.copyOfRange(all, Math.max(0, all.length - limit), all.length);
+    return Arrays.copyOfRange(all, Math.max(0, all.length - limit), all.length);
   }
 
   @Override
@@ -117,7 +117,7 @@ return Arrays.copyOfRange(all, Math.max(0, all.length - limit), all.length);
   @Override
   public FileSystemSpace space(String path) {
     String[] bytes = fact("space " + path).split(" ", -1);
-return new FileSystemSpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
+    return new FileSystemSpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
   }
 
   @Override
@@ -186,7 +186,10 @@ return new FileSystemSpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
 
   @Override
   public DirectoryState directoryState(String path) {
-    return new DirectoryState(new DirectoryState.FileSystemId(fact("filled-on " + path), "xfs", null), DirectoryState.Content.FILLED, 0);
+    return new DirectoryState(
+        new DirectoryState.FileSystemId(fact("filled-on " + path), "xfs", null),
+        DirectoryState.Content.FILLED,
+        0);
   }
 
   @Override

@@ -72,6 +72,7 @@ public abstract class GoldenCaseState {
         facts.put("gid " + w.get(2), w.get(1));
       }
       case "no" -> facts.put(line.substring(3), "");
+      case "filled-on", "space" -> facts.put(w.get(0) + " " + w.get(1), after(line, 2));
       case "unit" -> facts.put("unit " + w.get(1), after(line, 2));
       case "environment" -> facts.put("environment " + w.get(1), after(line, 2));
       case "answer" -> facts.put("answer " + w.get(1), after(line, 2));

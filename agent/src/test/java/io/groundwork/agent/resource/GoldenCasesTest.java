@@ -1,12 +1,12 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.data.ExpiredSegments;
-import io.groundwork.agent.query.RetentionLimit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RestEndpoint;
+import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
@@ -133,9 +133,12 @@ public class GoldenCasesTest {
       return new ReleaseObjects.Initialization(
           parts[0], List.of(parts[1].split(",", -1)), parts[2]);
     }
-    if (type == ExpiredSegments.class) { String[] parts = text.split(":", -1);
-return new ExpiredSegments(List.of(parts[0]), Map.of(parts[1], new RetentionLimit(0, Long.parseLong(parts[2])))); }
-if (type == MirrorRoute.class) {
+    if (type == ExpiredSegments.class) {
+      String[] parts = text.split(":", -1);
+      return new ExpiredSegments(
+          List.of(parts[0]), Map.of(parts[1], new RetentionLimit(0, Long.parseLong(parts[2]))));
+    }
+    if (type == MirrorRoute.class) {
       return FakeMirrors.route("prod", "a1:9092", "", List.of(text));
     }
     if (type == long.class) {

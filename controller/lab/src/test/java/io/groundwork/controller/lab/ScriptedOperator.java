@@ -50,9 +50,8 @@ final class ScriptedOperator extends AdviceFollower {
         output.events().stream()
             .filter(
                 each ->
-                    each.has("advice")
-                        || each.path("level").asText().equals("warning")
-                        || each.path("level").asText().equals("error")
+                    each.path("level").asText().equals("error")
+                        || each.path("check").asText().equals("disk-full")
                         || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
