@@ -272,7 +272,7 @@ class ComponentPreflightTest {
 
   @Test
   void fileSystemsMountedNoexecAreReported() {
-    cluster.facts("node1").mount("/dev/vdb", "/opt", "ext4", 1L << 40, "rw", "noexec");
+    cluster.facts("node1").mount("/dev/vdb", "/opt", "ext4", 10L << 30, "rw", "noexec");
     cluster.facts("node2").mount("/dev/vdb", "/var/cache", "ext4", 1L << 40, "rw", "noexec");
     cluster.facts("node3").mount("/dev/vdb", "/var", "ext4", 1L << 40, "rw", "noexec");
     assertThat(findings())
