@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads whom the zones of a running firewalld admit to TCP ports, whoever has made the rules.
- * Policies, direct rules and rules that reject are not evaluated.
+ * Reads the source addresses that the zones of firewalld admit to TCP ports, from all of their
+ * rules. Policies, direct rules and rules that reject are not evaluated.
  */
 record FirewalldSources(Path root, CommandRunner commands) {
   private static final String EVERYBODY = HostAnswer.AdmittedSources.EVERYBODY;
