@@ -81,7 +81,5 @@ step_fapolicyd() {
   restart_fapolicyd
   ends_with 4 'fapolicyd runs on the node' check --limit node2 --output json
   add_advised_rules
-  ends_with 0 'fapolicyd is running' check --limit node2 --output json
-  add_advised_rules
   groundwork restart --limit node2 --yes
 }

@@ -151,7 +151,7 @@ public record PrerequisiteChecks(
     return hardening.allowedDirectories().stream().anyMatch(directory::startsWith);
   }
 
-  private static Stream<String> programDirectory(Resource resource) {
+  static Stream<String> programDirectory(Resource resource) {
     String path;
     if (resource instanceof Archive archive) {
       path = archive.path();

@@ -81,8 +81,8 @@ final class RootFailure extends SessionException {
           "fapolicyd runs on the node, and blocks programs that no package has installed"
               + quoted("", log.replace(BootstrapScripts.FAPOLICYD, "")),
           "Run \""
-              + Fapolicyd.allow(Fapolicyd.AGENT)
-              + "\" as root on the host. Then groundwork check names the rules for its services.");
+              + Fapolicyd.allow(Fapolicyd.allDirectories())
+              + "\" as root on the host. It allows the agent and the services.");
     }
     if (exit != null && exit == CANNOT_EXECUTE && text.contains("env: permission denied")) {
       return of(sshTarget, "agent cannot be run", "root's shell cannot run programs", NEXT_NOEXEC);

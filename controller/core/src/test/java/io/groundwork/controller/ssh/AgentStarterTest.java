@@ -88,7 +88,9 @@ class AgentStarterTest extends SshConnectorScenario {
     SessionException refusal = refusal(host("key: " + key));
 
     assertThat(refusal.why()).contains("fapolicyd runs", "Operation not permitted");
-    assertThat(refusal.nextStep()).contains("/etc/fapolicyd/rules.d").doesNotContain("damaged");
+    assertThat(refusal.nextStep())
+        .contains("/etc/fapolicyd/rules.d", "/var/lib/groundwork/", "/opt/kafka/")
+        .doesNotContain("damaged");
   }
 
   @Test
