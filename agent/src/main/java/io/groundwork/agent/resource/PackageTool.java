@@ -55,6 +55,12 @@ interface PackageTool {
       throws IOException;
 
   /**
+   * Fails if a repository's metadata is signed with another key than its own. Only a package
+   * manager whose {@link #simulate} verifies no signature needs this.
+   */
+  default void requireKey(CommandRunner commands, Repository repository) throws IOException {}
+
+  /**
    * Returns the answer for packages that no repository has.
    *
    * @param versions that the repositories have instead, by the name of the package

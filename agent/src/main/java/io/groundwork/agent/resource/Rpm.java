@@ -40,10 +40,6 @@ final class Rpm implements PackageTool {
 
   private static final int MOST = 1 << 20;
 
-  /** Matches a missing signature, as opposed to a signature by another key. */
-  private static final Pattern UNSIGNED =
-      Pattern.compile("repomd\\.xml\\.asc|GPG signature is not available");
-
   /** With -y, dnf imports keys without asking. rpm stores a key under its short id. */
   private static final Pattern IMPORTED =
       Pattern.compile("(?m)^\\s*Importing (?:GPG|OpenPGP|PGP) key 0x[0-9A-F]*?([0-9A-F]{8}):");
@@ -265,7 +261,7 @@ final class Rpm implements PackageTool {
   @Override
   public void refresh(Node node, Repository repository) throws IOException {
     CommandResult commandResult = makeCache(node, repository, !repository.key().isEmpty());
-    if (!commandResult.ok() && UNSIGNED.matcher(commandResult.output()).find()) {
+    if (!commandResult.ok() && RpmOutput.lacksSignature(commandResult.output())) {
       commandResult = makeCache(node, repository, false);
     }
     if (!commandResult.ok()) {
@@ -273,7 +269,17 @@ final class Rpm implements PackageTool {
     }
   }
 
-  private CommandResult makeCache(Node node, Repository repository, boolean verifies)
+  @Override
+  public void requireKey(CommandRunner commands, Repository repository) throws IOException {
+    if (!repository.key().isEmpty()) {
+      CommandResult result = makeCache(commands, repository, true);
+      if (!result.ok() && RpmOutput.hasBadSignature(result.output())) {
+        throw new IOException(repository.troubled("; " + RpmOutput.brief(result.output())));
+      }
+    }
+  }
+
+  private CommandResult makeCache(CommandRunner node, Repository repository, boolean verifies)
       throws IOException {
     List<String> argv =
         new ArrayList<>(List.of(tool, "-y", "--setopt=timeout=15", "--setopt=retries=2"));

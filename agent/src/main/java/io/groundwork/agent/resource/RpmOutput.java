@@ -30,6 +30,13 @@ final class RpmOutput {
   private static final Pattern EXPIRED =
       Pattern.compile("using certificate \\p{XDigit}{32}(\\p{XDigit}{8}).*\\R.* is not alive");
 
+  private static final Pattern UNSIGNED =
+      Pattern.compile("repomd\\.xml\\.asc|GPG signature is not available");
+
+  private static final Pattern BAD_SIGNATURE =
+      Pattern.compile(
+          "repomd\\.xml (GPG signature verification error|signature could not be verified)");
+
   private static final int SHOWN = 2000;
 
   private static final Pattern UNKNOWN =
@@ -117,5 +124,15 @@ final class RpmOutput {
                     .computeIfAbsent(row.group(1), name -> new ArrayList<>())
                     .add(row.group(2)));
     return versions;
+  }
+
+  /** Checks whether a repository's metadata has no signature. */
+  static boolean lacksSignature(String output) {
+    return UNSIGNED.matcher(output).find();
+  }
+
+  /** Checks whether a repository's metadata is signed with an unknown key. */
+  static boolean hasBadSignature(String output) {
+    return !lacksSignature(output) && BAD_SIGNATURE.matcher(output).find();
   }
 }

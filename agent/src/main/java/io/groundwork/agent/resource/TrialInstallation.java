@@ -113,12 +113,15 @@ public final class TrialInstallation {
   private PackageOffer simulate(
       String manager, Path work, List<PlannedRepository> repositories, List<Wanted> missing) {
     CommandRunner isolated = (limit, argv) -> commands.run(limit, withDirectory(argv, work));
+    PackageTool tool = PackageTool.of(manager);
     try {
       for (PlannedRepository each : repositories) {
-        new Repository(each.name(), each.url(), each.key(), each.suites(), each.components())
-            .writeCopy(manager, work.resolve("sources"), work, commands);
+        Repository repository =
+            new Repository(each.name(), each.url(), each.key(), each.suites(), each.components());
+        repository.writeCopy(manager, work.resolve("sources"), work, commands);
+        tool.requireKey(isolated, repository);
       }
-      return PackageTool.of(manager).simulate(view, isolated, missing);
+      return tool.simulate(view, isolated, missing);
     } catch (IOException e) {
       return PackageOffer.refused(ResourceErrors.describe(e));
     }

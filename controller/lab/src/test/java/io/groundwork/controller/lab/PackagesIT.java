@@ -179,6 +179,13 @@ class PackagesIT {
         .anyMatch(e -> e.contains("NO_PUBKEY"));
     assertThat(lab.asRoot("node1", "ls /etc/apt/sources.list.d")).doesNotContain("other");
     assertThat(lab.asRoot("node2", "ls /etc/yum.repos.d")).doesNotContain("other");
+
+    lab.asRoot("node2", "! rpm -q chrony || rpm -e chrony");
+    inventory.set("/hosts/node2/baseline/time", "chrony");
+    CommandOutput refused = run("install", inventory, "baseline", "--limit", "node2");
+    assertThat(refused.expectExit(3).events("finding"))
+        .anyMatch(finding -> finding.path("seen").asText().contains("Bad GPG signature"));
+    assertThat(refused.events("resource")).isEmpty();
   }
 
   @Test
