@@ -1,4 +1,4 @@
-# Runs Groundwork at the end of `vagrant up`. Any Vagrantfile can require this file: see docs/vagrant.md.
+# Runs Groundwork at the end of `vagrant up`. Any Vagrantfile can require this file: see docs/guides/vagrant.md.
 require "digest"
 require "fileutils"
 require "json"

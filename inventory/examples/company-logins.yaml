@@ -1,4 +1,4 @@
-# Three machines whose clients log in with tokens of the company's OAuth provider. See docs/logins.md.
+# Three machines whose clients log in with tokens of the company's OAuth provider. See docs/guides/logins.md.
 # The lines for Kerberos and for company certificates are comments, because they need files beside the inventory.
 cluster: prod
 

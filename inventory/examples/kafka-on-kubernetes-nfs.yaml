@@ -1,4 +1,4 @@
-# Kafka 3.9 with ZooKeeper on Kubernetes, with a volume on NFS for each pod; see docs/kubernetes-workloads.md.
+# Kafka 3.9 with ZooKeeper on Kubernetes, with a volume on NFS for each pod; see docs/guides/kubernetes-workloads.md.
 # Pods have uid and gid 1000, which must own the exported directories.
 cluster: streams
 

@@ -1,5 +1,5 @@
 # From three bare machines to Kafka 4 on Kubernetes, with volumes on their own disks, and a web console;
-# see docs/kubernetes-workloads.md.
+# see docs/guides/kubernetes-workloads.md.
 cluster: streams
 
 ssh:

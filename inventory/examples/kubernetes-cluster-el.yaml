@@ -1,4 +1,4 @@
-# A Kubernetes cluster with one control plane and three workers on Rocky, Alma, RHEL or CentOS Stream; see docs/kubernetes.md.
+# A Kubernetes cluster with one control plane and three workers on Rocky, Alma, RHEL or CentOS Stream; see docs/guides/kubernetes.md.
 cluster: k8s
 
 ssh:

@@ -1,4 +1,4 @@
-# A Kubernetes cluster with one control plane and three workers on Debian or Ubuntu; see docs/kubernetes.md.
+# A Kubernetes cluster with one control plane and three workers on Debian or Ubuntu; see docs/guides/kubernetes.md.
 cluster: k8s
 
 ssh:

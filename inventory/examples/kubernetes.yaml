@@ -1,4 +1,4 @@
-# One control plane and three workers, prepared for kubeadm init and join; see docs/kubernetes.md.
+# One control plane and three workers, prepared for kubeadm init and join; see docs/guides/kubernetes.md.
 cluster: k8s
 
 ssh:
@@ -15,7 +15,7 @@ components:
     docker_repository:                  # has containerd for dnf and yum; not used with apt
       url: "https://download.docker.com/linux/{el}/$releasever/$basearch/stable"
       key: "https://download.docker.com/linux/{el}/gpg"
-    # To install from files, without internet access: see docs/kubernetes.md.
+    # To install from files, without internet access: see docs/guides/kubernetes.md.
 
 hosts:
   cp1: {address: 10.77.0.21, roles: [kubeadm], kubeadm: {node: control-plane}}

@@ -1,4 +1,4 @@
-# Pulsar on three nodes of a Kubernetes cluster that run nothing else; see docs/pulsar.md.
+# Pulsar on three nodes of a Kubernetes cluster that run nothing else; see docs/guides/pulsar.md.
 cluster: messages
 
 ssh:

@@ -1,4 +1,4 @@
-# The machines of vagrant/Vagrantfile, for an installation by hand after `vagrant up --no-provision`; see docs/vagrant.md.
+# The machines of vagrant/Vagrantfile, for an installation by hand after `vagrant up --no-provision`; see docs/guides/vagrant.md.
 # The addresses are in the private network, because the first network card of every machine has 10.0.2.15.
 cluster: vagrant
 

@@ -1,5 +1,5 @@
 # An example of your own resources: copy this folder, and name the copy in the inventory.
-# docs/playbooks.md explains every key.
+# docs/guides/playbooks.md explains every key.
 plays:
   - play: Partition sizes
     hosts: kafka

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# One host with Kafka 4 follows docs/runbook-certificate.md, shortly before and after its CA's tenth year ends.
+# One host with Kafka 4 follows docs/runbooks/runbook-certificate.md, shortly before and after its CA's tenth year ends.
 # shellcheck disable=SC2154
 
 # days_ahead DDDD: in place, because running processes have mapped the file.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The manual steps of docs/rebuild-kubernetes.md.
+# The manual steps of docs/guides/rebuild-kubernetes.md.
 # shellcheck disable=SC2154
 
 # reimage NODE: gives it a new system, and accepts its new host key.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# An upgrade with three control planes that stops three times, and the restore of its snapshot as in docs/kubernetes-upgrades.md.
+# An upgrade with three control planes that stops three times, and the restore of its snapshot as in docs/guides/kubernetes-upgrades.md.
 # shellcheck disable=SC2154
 
 # A budget keeps the pod of the worker, for the ten minutes of a drain.

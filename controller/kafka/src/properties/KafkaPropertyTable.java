@@ -25,7 +25,7 @@ final class KafkaPropertyTable {
       """
       # Properties of Kafka's brokers and controllers.
       # Written by KafkaPropertyTable from Kafka's own definitions. To add a release, see
-      # docs/extending.md.
+      # docs/development/extending.md.
       #
       # Columns, where - means none:
       # 1. name; a name that ends in .* stands for all names that begin like this

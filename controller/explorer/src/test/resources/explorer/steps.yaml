@@ -1,4 +1,4 @@
-# The kinds of steps. docs/explorer.md describes the fields.
+# The kinds of steps. docs/development/explorer.md describes the fields.
 
 # Topics
 - name: add or unlist a topic

@@ -12,7 +12,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.host }} does not answer"
           action: "Run 'groundwork status'"
-          runbook: docs/runbook-broker.md
+          runbook: docs/runbooks/runbook-broker.md
       - alert: ServiceRestarted
         # systemd restarts a crashed service before EndpointDown fires. A planned restart looks the same.
         expr: 'changes(process_start_time_seconds{${c},job=~"kafka.*|zookeeper"}[15m]) > 0'
@@ -20,7 +20,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.host }} has restarted"
           action: "Unless that was planned, run 'groundwork status', which names the cause of a crash"
-          runbook: docs/runbook-broker.md
+          runbook: docs/runbooks/runbook-broker.md
       - alert: KafkaPartitionsOffline
         expr: 'max by (cluster) (kafka_kafkacontroller_offlinepartitionscount{${c}}) > 0'
         for: 30s
@@ -28,7 +28,7 @@ groups:
         annotations:
           summary: "{{ $value }} partitions have no leader: clients can neither read nor write them"
           action: "Start the brokers that are down"
-          runbook: docs/runbook-broker.md
+          runbook: docs/runbooks/runbook-broker.md
       - alert: KafkaPartitionsBelowMinimum
         expr: 'sum by (cluster) (kafka_replicamanager_underminisrpartitioncount{${c}}) > 0'
         for: 1m
@@ -36,7 +36,7 @@ groups:
         annotations:
           summary: "{{ $value }} partitions have fewer in-sync replicas (ISR) than min.insync.replicas: producers with acks=all fail"
           action: "Start the brokers that are down"
-          runbook: docs/runbook-broker.md
+          runbook: docs/runbooks/runbook-broker.md
       - alert: KafkaPartitionsLackReplicas
         expr: 'sum by (cluster) (kafka_replicamanager_underreplicatedpartitions{${c}}) > 0'
         for: 5m
@@ -44,7 +44,7 @@ groups:
         annotations:
           summary: "{{ $value }} partitions lack a replica for 5 minutes"
           action: "Run 'groundwork status', and do not restart other brokers"
-          runbook: docs/runbook-broker.md
+          runbook: docs/runbooks/runbook-broker.md
       - alert: KafkaNoController
         expr: '(sum by (cluster) (kafka_kafkacontroller_activecontrollercount{${c}}) or 0 * sum by (cluster) (up{${c},job="kafka"})) != 1'
         for: 1m
@@ -52,14 +52,14 @@ groups:
         annotations:
           summary: "{{ $value }} active controllers instead of one"
           action: "Run 'groundwork status'"
-          runbook: docs/runbook-quorum.md
+          runbook: docs/runbooks/runbook-quorum.md
       - alert: KafkaDiskFailed
         expr: 'kafka_logmanager_offlinelogdirectorycount{${c}} > 0'
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.host }} has lost {{ $value }} log directories"
           action: "Check the disk and the broker's log"
-          runbook: docs/runbook-disk.md
+          runbook: docs/runbooks/runbook-disk.md
       - alert: KafkaTransactionHangs
         expr: 'kafka_replicamanager_partitionswithlatetransactionscount{${c}} > 0'
         for: 1m
@@ -98,4 +98,4 @@ groups:
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ $labels.host }} is more than 90 % full"
           action: "Shorten the retention of topics, or add disks"
-          runbook: docs/runbook-disk.md
+          runbook: docs/runbooks/runbook-disk.md

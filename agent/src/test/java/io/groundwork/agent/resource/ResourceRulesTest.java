@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the rules that every resource type must keep (see docs/architecture.md) on a real file
- * system.
+ * Checks the rules that every resource type must keep (see docs/development/architecture.md) on a
+ * real file system.
  */
 class ResourceRulesTest {
   @TempDir Path root;

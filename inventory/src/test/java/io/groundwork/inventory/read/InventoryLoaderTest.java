@@ -49,7 +49,7 @@ class InventoryLoaderTest {
 
   @Test
   void theFirstExampleInTheDocumentationLoads() throws IOException {
-    String recipes = Files.readString(Path.of("../docs/inventory.md"));
+    String recipes = Files.readString(Path.of("../docs/guides/inventory.md"));
     int begin = recipes.indexOf("```yaml\n") + 8;
     LoadResult result =
         InventoryFixture.load(recipes.substring(begin, recipes.indexOf("```", begin)));

@@ -10,15 +10,16 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Compares the tables of docs/commands.md with the command line. */
+/** Compares the tables of docs/reference/commands.md with the command line. */
 class DocumentedCommandsTest {
   private final CommandLine program = CommandLineFactory.line();
-  private final Page page = Page.read("docs/commands.md");
+  private final Page page = Page.read("docs/reference/commands.md");
 
   @Test
   void everyCommandHasARow() {
     assertThat(rowsByCommand().keySet())
-        .as("commands in the table of docs/commands.md: add a row for each that is not found")
+        .as(
+            "commands in the table of docs/reference/commands.md: add a row for each that is not found")
         .containsExactlyInAnyOrderElementsOf(program.getSubcommands().keySet());
   }
 
@@ -38,13 +39,13 @@ class DocumentedCommandsTest {
 
   @Test
   void everyCommonOptionHasARow() {
-    List<String> documented = page.section("Which options are common?").firstColumn();
+    List<String> documented = page.section("Common options").firstColumn();
     assertOptions(program, "`" + String.join("` `", documented) + "`", "the common options");
   }
 
   private static void assertOptions(CommandLine command, String text, String place) {
     assertThat(Page.matches("`(--[\\w-]+|-\\w(?=`))", text))
-        .as("options in %s in docs/commands.md: add those that are not found", place)
+        .as("options in %s in docs/reference/commands.md: add those that are not found", place)
         .containsExactlyInAnyOrderElementsOf(
             command.getCommandSpec().options().stream()
                 .filter(option -> !option.inherited() && !option.hidden())
@@ -54,7 +55,7 @@ class DocumentedCommandsTest {
 
   private Map<String, List<String>> rowsByCommand() {
     Map<String, List<String>> rows = new TreeMap<>();
-    for (List<String> row : page.section("What does each command do?").rows()) {
+    for (List<String> row : page.section("List of commands").rows()) {
       Page.matches("`([a-z-]+)", row.get(0)).forEach(name -> rows.put(name, row));
     }
     return rows;

@@ -150,7 +150,7 @@ class LiveChecksTest {
             LiveChecks.noAnswer(
                     "a", "the values", "java.security.cert.CertificateExpiredException: NotAfter")
                 .toString())
-        .contains("docs/runbook-certificate.md")
+        .contains("docs/runbooks/runbook-certificate.md")
         .doesNotContain("overloaded");
   }
 }

@@ -15,15 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that docs/nodes.md names every path that Groundwork writes to. There, a word in capitals
- * stands for any part of a name, and a directory that ends with a slash for all that it contains.
+ * Checks that docs/reference/nodes.md names every path that Groundwork writes to. There, a word in
+ * capitals stands for any part of a name, and a directory that ends with a slash for all that it
+ * contains.
  */
 class DocumentedPathsTest {
   /** Where the example inventories, not Groundwork, have chosen to put data. */
   private static final String CHOSEN_BY_EXAMPLES = "/(data|nfs_share)(/.*)?";
 
   private final List<String> documented =
-      Page.code(Page.read("docs/nodes.md").prose()).stream()
+      Page.code(Page.read("docs/reference/nodes.md").prose()).stream()
           .filter(code -> code.startsWith("/"))
           .toList();
 
@@ -41,7 +42,7 @@ class DocumentedPathsTest {
     }
     assertThat(planned).contains("/etc/kafka/host.pem", "/etc/systemd/system/kafka.service");
     assertThat(planned.stream().filter(path -> !path.matches(CHOSEN_BY_EXAMPLES) && !isNamed(path)))
-        .as("paths to add to a table in docs/nodes.md, each whole and in backticks")
+        .as("paths to add to a table in docs/reference/nodes.md, each whole and in backticks")
         .isEmpty();
   }
 
@@ -55,7 +56,7 @@ class DocumentedPathsTest {
     }
     assertThat(starts).contains("/etc/sysctl.d/90-groundwork-");
     assertThat(starts)
-        .as("paths, or their first parts, to add to a table in docs/nodes.md")
+        .as("paths, or their first parts, to add to a table in docs/reference/nodes.md")
         .filteredOn(start -> documented.stream().noneMatch(path -> path.startsWith(start)))
         .filteredOn(start -> !isNamed(start))
         .isEmpty();

@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A Markdown page of the documentation.
@@ -27,6 +29,53 @@ public record Page(String name, String text) {
   /** Returns the page without its blocks of code. */
   String prose() {
     return text.replaceAll("(?ms)^ *```.*?^ *```", "");
+  }
+
+  /** Returns whether this page only leads from a former path to the current one. */
+  boolean onlyForwards() {
+    return text.startsWith("Moved to ");
+  }
+
+  List<String> headings() {
+    return matches("(?m)^#+ (.*)$", prose());
+  }
+
+  /** Returns the page's links within the source tree, as paths from its root. */
+  List<String> links() {
+    return matches("]\\(([^)\\s]+)\\)", prose()).stream()
+        .filter(link -> !link.startsWith("https://"))
+        .map(
+            link ->
+                link.startsWith("#")
+                    ? name + link
+                    : Path.of(name).resolveSibling(link).normalize().toString())
+        .toList();
+  }
+
+  /** Returns whether the file of a link exists, and has the link's anchor. */
+  static boolean exists(String link) {
+    String[] parts = link.split("#", 2);
+    return Files.exists(ROOT.resolve(parts[0]))
+        && (parts.length == 1 || read(parts[0]).anchors().contains(parts[1]));
+  }
+
+  /** Returns whether a link leads to its target without being forwarded. */
+  static boolean isCurrent(String link) {
+    String file = link.split("#", 2)[0];
+    return exists(link) && !(file.endsWith(".md") && read(file).onlyForwards());
+  }
+
+  private List<String> anchors() {
+    return Stream.concat(
+            matches("<a id=\"([\\w-]+)\">", prose()).stream(),
+            headings().stream()
+                .map(
+                    title ->
+                        title
+                            .toLowerCase(Locale.ROOT)
+                            .replaceAll("[^\\w -]", "")
+                            .replace(' ', '-')))
+        .toList();
   }
 
   /** A block of code, with the language that follows its opening fence. */

@@ -6,16 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that a reader can reach every page, and that links lead somewhere. */
+/** Checks that a reader can reach and scan every page, and that links lead somewhere. */
 class PagesTest {
+  private static final Page INDEX = Page.read("docs/README.md");
+
   static List<Page> pages() throws IOException {
-    try (Stream<Path> docs = Files.list(Page.ROOT.resolve("docs"))) {
+    try (Stream<Path> docs = Files.walk(Page.ROOT.resolve("docs"))) {
       return Stream.concat(
               Stream.of(
                   "README.md",
@@ -24,62 +25,57 @@ class PagesTest {
                   "SECURITY.md",
                   "bench/README.md",
                   "vagrant/README.md"),
-              docs.map(file -> "docs/" + file.getFileName()).filter(name -> name.endsWith(".md")))
+              docs.map(file -> Page.ROOT.relativize(file).toString())
+                  .filter(name -> name.endsWith(".md")))
           .map(Page::read)
+          .filter(page -> !page.onlyForwards())
           .toList();
     }
   }
 
   @Test
-  void theReadmeListsEveryPage() throws IOException {
-    List<String> listed = links(Page.read("README.md").section("Documentation"));
+  void theIndexListsEveryPage() throws IOException {
+    List<String> listed = INDEX.links();
     assertThat(pages().stream().map(Page::name))
-        .as("pages to add to the table below 'Documentation' in README.md")
-        .filteredOn(name -> !name.equals("README.md") && !listed.contains(name))
+        .as("pages to add to %s", INDEX)
+        .filteredOn(name -> !List.of("README.md", INDEX.name()).contains(name))
+        .filteredOn(name -> !listed.contains(name))
         .isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("pages")
   void everyLinkLeadsToAFileAndAHeadingThatExist(Page page) {
-    assertThat(links(page).stream().filter(link -> !link.startsWith("https://")))
-        .as("broken links in %s", page)
-        .filteredOn(link -> !exists(page, link))
+    assertThat(page.links())
+        .as("broken links in %s, or links to a page that has moved", page)
+        .filteredOn(link -> !Page.isCurrent(link))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
+  void headingsAreNotQuestions(Page page) {
+    assertThat(page.headings())
+        .as("headings in %s to begin with their subject: a noun or a task", page)
+        .filteredOn(heading -> heading.endsWith("?"))
         .isEmpty();
   }
 
   @Test
-  void messagesNameOnlyPagesThatExist() {
-    Page readme = Page.read("README.md");
-    assertThat(SourceFiles.ofControllerAnd("inventory", "agent").values())
-        .as("pages that the program's sources name")
-        .flatMap(source -> Page.matches("(docs/[\\w-]+\\.md(?:#[\\w-]+)?)", source))
+  void messagesAndAlertsNameOnlyPagesThatExist() {
+    Stream<String> sources =
+        Stream.concat(
+            SourceFiles.ofControllerAnd("inventory", "agent").values().stream(),
+            Stream.of(
+                    "controller/kafka/src/main/jte/metrics/alerts.yaml.jte",
+                    "controller/core/src/main/resources/io/groundwork/controller/diagnosis/causes.yaml")
+                .map(name -> Page.read(name).text()));
+    assertThat(
+            sources.flatMap(
+                text -> Page.matches("(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)", text).stream()))
+        .as("pages that the program names, and that are missing or have moved")
         .isNotEmpty()
-        .allMatch(link -> exists(readme, link.toString()));
-  }
-
-  private static List<String> links(Page page) {
-    return Page.matches("]\\(([^)\\s]+)\\)", page.prose());
-  }
-
-  private static boolean exists(Page from, String link) {
-    String[] parts = link.split("#", 2);
-    Path own = Page.ROOT.resolve(from.name());
-    Path target = parts[0].isEmpty() ? own : own.resolveSibling(parts[0]);
-    return Files.exists(target)
-        && (parts.length == 1 || anchors(Page.read(target.toString())).contains(parts[1]));
-  }
-
-  private static List<String> anchors(Page page) {
-    return Stream.concat(
-            Page.matches("<a id=\"([\\w-]+)\">", page.prose()).stream(),
-            Page.matches("(?m)^#+ (.*)$", page.prose()).stream()
-                .map(
-                    title ->
-                        title
-                            .toLowerCase(Locale.ROOT)
-                            .replaceAll("[^\\w -]", "")
-                            .replace(' ', '-')))
-        .toList();
+        .filteredOn(link -> !Page.isCurrent(link))
+        .isEmpty();
   }
 }

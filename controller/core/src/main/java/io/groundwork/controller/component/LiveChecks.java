@@ -138,7 +138,7 @@ public interface LiveChecks {
         what + " could not be read",
         why,
         why.contains("CertificateExpiredException")
-            ? "Renew the certificate: docs/runbook-certificate.md shows how."
+            ? "Renew the certificate: docs/runbooks/runbook-certificate.md shows how."
             : "Check whether the service is overloaded, then run 'groundwork verify'.",
         true);
   }

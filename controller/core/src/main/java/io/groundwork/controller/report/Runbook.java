@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The pages of the manual to which the console leads from a problem. */
 public enum Runbook {
-  BROKER("A broker is down", "docs/runbook-broker.md"),
-  DISK("A disk is full or dead", "docs/runbook-disk.md"),
-  QUORUM("The controllers have lost their quorum", "docs/runbook-quorum.md"),
-  CERTIFICATE("A certificate has expired", "docs/runbook-certificate.md"),
-  KEY("A key was stolen", "docs/runbook-key.md"),
-  SITE("The site is lost", "docs/runbook-site.md");
+  BROKER("A broker is down", "docs/runbooks/runbook-broker.md"),
+  DISK("A disk is full or dead", "docs/runbooks/runbook-disk.md"),
+  QUORUM("The controllers have lost their quorum", "docs/runbooks/runbook-quorum.md"),
+  CERTIFICATE("A certificate has expired", "docs/runbooks/runbook-certificate.md"),
+  KEY("A key was stolen", "docs/runbooks/runbook-key.md"),
+  SITE("The site is lost", "docs/runbooks/runbook-site.md");
 
   private final String title;
   private final String page;

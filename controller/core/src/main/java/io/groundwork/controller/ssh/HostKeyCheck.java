@@ -178,7 +178,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     SshTarget.Credentials login = sshTarget.credentials();
     if (Stream.concat(Stream.ofNullable(login.key()), login.identityFiles().stream())
         .anyMatch(key -> VagrantMachine.isVagrantKey(key.toString()))) {
-      return "If Vagrant has created the machine anew, replace the ssh settings by ssh: {vagrant: FOLDER}, which takes the keys of new machines (docs/vagrant.md).";
+      return "If Vagrant has created the machine anew, replace the ssh settings by ssh: {vagrant: FOLDER}, which takes the keys of new machines (docs/guides/vagrant.md).";
     }
     return "If the machine was reinstalled, run groundwork rebuild --host "
         + sshTarget.host()

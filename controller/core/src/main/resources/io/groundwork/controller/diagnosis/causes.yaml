@@ -23,7 +23,7 @@
 - name: file-system-full
   pattern: '^No room in (?<path>/[^:\n]*): (?<free>\d+ MB) free of (?<size>\d+ MB) at (?<at>[^\n]+)$'
   means: "the disk is full: ${path} has ${free} free of ${size}, on ${at}"
-  next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/runbook-disk.md.
+  next: Free some space or use a larger disk, then run Groundwork again. If the disk has only a broker's files, see docs/runbooks/runbook-disk.md.
   lasts: true
 
 - name: download-failed
@@ -525,7 +525,7 @@
 - name: nfs-server-missing-in-kernel
   pattern: 'Unable to access /proc/fs/nfsd|/proc/fs/nfsd: unknown filesystem type ''nfsd'''
   means: the kernel of this machine has no NFS server, as in most containers
-  next: Use a machine with its own kernel for nfs, or accept this limitation by name for this host (see docs/nfs.md).
+  next: Use a machine with its own kernel for nfs, or accept this limitation by name for this host (see docs/guides/nfs.md).
 
 - name: nfs-file-system
   pattern: 'exportfs: (?<path>\S+) does not support NFS export'

@@ -56,7 +56,7 @@ final class AccessCheck {
         "cannot log in",
         services.stream().filter(each -> !logsIn(each)).map(Credential::holder).toList());
     present.addAll(services);
-    // docs/security.md allows a run to postpone the lock-out of hosts, with this warning.
+    // docs/guides/security.md allows a run to postpone the lock-out of hosts, with this warning.
     boolean isPostponed = install.mentions("still valid");
     List<Credential> retired =
         history.update(inventory, present).stream()

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 record ClusterState(Set<String> lines) {
   private static final Pattern PROCESS = Pattern.compile("(\\S+) process (\\S+) = .+");
 
-  /** What differs between any two installs, or keeps its first value by docs/settings.md. */
+  /**
+   * What differs between any two installs, or keeps its first value by docs/reference/settings.md.
+   */
   private static final Pattern OWN_HISTORY =
       Pattern.compile(
           String.join(

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 final class Violation extends RuntimeException {
   private static final int SHOWN = 30;
 
-  /** docs/explorer.md describes each. */
+  /** docs/development/explorer.md describes each. */
   enum Check {
     EXIT,
     DATA,

@@ -40,7 +40,7 @@ class ControllerIT {
         .filteredOn(finding -> finding.path("check").asText().equals("data-gone"))
         .singleElement()
         .extracting(JsonNode::toString, InstanceOfAssertFactories.STRING)
-        .contains("2 of 3 controllers", "node1, node2", "docs/runbook-quorum.md");
+        .contains("2 of 3 controllers", "node1, node2", "docs/runbooks/runbook-quorum.md");
     assertThat(refused.count("changed")).isZero();
     for (String node : wiped) {
       assertThat(lab.asRoot(node, "ls -d " + DATA + " 2>/dev/null || true")).isEmpty();
@@ -54,7 +54,7 @@ class ControllerIT {
     assertThat(tools.run("kafka-topics.sh", "--list")).contains(LabState.TOPIC);
   }
 
-  /** Follows the steps in docs/runbook-quorum.md. */
+  /** Follows the steps in docs/runbooks/runbook-quorum.md. */
   private void restoreMetadata(String source, List<String> wiped) {
     lab.asRoot(source, "systemctl stop " + CONTROLLER);
     String cluster = lab.asRoot(source, "grep ^cluster.id= " + DATA + "/meta.properties");

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/first-hour.md as a reader does. It runs each block of shell commands, applies each
- * diff to the inventory, and looks for each block of text in the output before it. Only the name of
- * the lab differs, so that a developer's own demo is left alone.
+ * Follows docs/guides/first-hour.md as a reader does. It runs each block of shell commands, applies
+ * each diff to the inventory, and looks for each block of text in the output before it. Only the
+ * name of the lab differs, so that a developer's own demo is left alone.
  */
 @Tag(Suite.CHANGES)
 @OnLab(own = true)
@@ -42,7 +42,7 @@ class FirstHourIT {
     SoftAssertions outputs = new SoftAssertions();
     String output = "";
 
-    for (Page.Block block : Page.read("docs/first-hour.md").blocks()) {
+    for (Page.Block block : Page.read("docs/guides/first-hour.md").blocks()) {
       switch (block.language()) {
         case "sh" -> output = run(block.text());
         case "diff" -> edit(block.text());

@@ -16,7 +16,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes the ways out of a full disk that docs/runbook-disk.md shows, on a cluster of one host. */
+/**
+ * Takes the ways out of a full disk that docs/runbooks/runbook-disk.md shows, on a cluster of one
+ * host.
+ */
 @Tag(Suite.MOVES)
 @OnLab(LabState.BARE)
 class FullDiskIT {
@@ -61,7 +64,7 @@ class FullDiskIT {
     var unused = fill("junk");
     anEnlargedDiskIsNotBlamed();
 
-    assertThat(run(3, "install")).contains("the disk is full", "docs/runbook-disk.md");
+    assertThat(run(3, "install")).contains("the disk is full", "docs/runbooks/runbook-disk.md");
     inventory.remove(TOPICS + "/junk");
     run(0, "remove", "--topic", "junk", "--yes");
   }

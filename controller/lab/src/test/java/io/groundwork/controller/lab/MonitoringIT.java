@@ -194,7 +194,7 @@ class MonitoringIT {
 
       tab.awaitText(SETTLED, "header", "Needs attention: 1 problem");
       assertThat(tab.text("#problems")).containsOnlyOnce("alone-0");
-      follow("Runbook: A broker is down", ".runbook h3", "What you see");
+      follow("Runbook: A broker is down", ".runbook h3", "Symptoms");
     } finally {
       sites.run(0, sites.standby, "start", "--only", "kafka", "--limit", "node5");
       standby.awaitEnd(alerts);
@@ -238,7 +238,10 @@ class MonitoringIT {
     standby.awaitEnd("ConnectTaskFailed");
   }
 
-  /** Follows docs/runbook-disk.md. Ext4 still answers from its cache; XFS refuses every access. */
+  /**
+   * Follows docs/runbooks/runbook-disk.md. Ext4 still answers from its cache; XFS refuses every
+   * access.
+   */
   private void twoDisksDie() throws Exception {
     try (KafkaLoad load =
         KafkaLoad.start(client, new LoadSettings("load", 9, 20, 100, Duration.ofMinutes(15)))) {
@@ -255,7 +258,7 @@ class MonitoringIT {
             // XFS shuts down at the next write of its journal.
             lab.asRoot("node5", "while touch /xfs/probe; do sync -f /xfs || sleep 1; done");
             assertThat(sites.run(3, sites.standby, "status"))
-                .contains("node5 dead disk", "docs/runbook-disk.md");
+                .contains("node5 dead disk", "docs/runbooks/runbook-disk.md");
           },
           () -> {
             sites.standby.set("/hosts/node5/kafka/log_dirs", "[/var/lib/kafka]");

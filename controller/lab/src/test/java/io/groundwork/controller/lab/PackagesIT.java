@@ -127,7 +127,7 @@ class PackagesIT {
         .contains("node2");
     // The package brings the agent's runtime: the first run need not link one.
     assertThat(lab.on("node1", "sudo ls /root/.cache/groundwork/runtime").exit()).isNotZero();
-    assertThat(lab.asRoot("node1", "head -1 /usr/lib/groundwork/docs/inventory.md"))
+    assertThat(lab.asRoot("node1", "head -1 /usr/lib/groundwork/docs/guides/inventory.md"))
         .startsWith("#");
     lab.asRoot("node1", "dpkg -r groundwork >&2; [ ! -e /usr/lib/groundwork ]");
 

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/rebuild.md for a broker whose data disk, a loop device, was formatted by hand. */
+/**
+ * Follows docs/guides/rebuild.md for a broker whose data disk, a loop device, was formatted by
+ * hand.
+ */
 @Tag(Suite.SCALING)
 @OnLab(LabState.KAFKA_4)
 class RebuildDiskIT {

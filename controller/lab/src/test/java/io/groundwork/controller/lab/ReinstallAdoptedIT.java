@@ -25,7 +25,7 @@ class ReinstallAdoptedIT {
     HandmadeCluster cluster = HandmadeCluster.make(lab, "tutorial", "3.9.2");
     cluster.adopt().expectExit(0);
     cluster.run("install").expectExit(0);
-    String page = Files.readString(Lab.sources().resolve("docs/reinstall.md"));
+    String page = Files.readString(Lab.sources().resolve("docs/guides/reinstall.md"));
     Files.writeString(
         folder.resolve("at-console"), page.split("```sh\n", -1)[1].split("```", -1)[0]);
     String person =

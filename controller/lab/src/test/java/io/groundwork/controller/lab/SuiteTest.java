@@ -49,7 +49,7 @@ class SuiteTest {
 
   @Test
   void theManualListsEverySuite() throws IOException {
-    assertThat(Files.readString(Lab.sources().resolve("docs/extending.md")))
+    assertThat(Files.readString(Lab.sources().resolve("docs/development/extending.md")))
         .contains(suites().stream().map(suite -> "| `" + suite + "` |").toList());
   }
 

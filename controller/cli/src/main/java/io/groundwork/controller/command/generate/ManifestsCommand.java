@@ -56,7 +56,7 @@ public final class ManifestsCommand implements Callable<Integer> {
       throw new InvalidInputException(
           "no manifests",
           "no host of the inventory has a role for pods, such as kubernetes-kafka",
-          "Add one: docs/kubernetes-workloads.md shows how.");
+          "Add one: docs/guides/kubernetes-workloads.md shows how.");
     }
   }
 }

@@ -46,7 +46,7 @@ public final class MetricsCommand implements Callable<Integer> {
       throw new InvalidInputException(
           "no metrics",
           "the inventory has neither components.metrics nor a host with the role node-exporter",
-          "Add one: docs/monitoring.md shows how.");
+          "Add one: docs/guides/monitoring.md shows how.");
     }
     files
         .texts()

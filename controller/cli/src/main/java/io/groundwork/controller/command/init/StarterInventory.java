@@ -107,8 +107,8 @@ public final class StarterInventory {
 
   /** Returns the path of the documentation: installed packages bring it, too. */
   static String documentation() {
-    Path installed = Path.of(System.getProperty("groundwork.home", ""), "docs", "inventory.md");
-    return Files.exists(installed) ? installed.toString() : "docs/inventory.md";
+    Path installed = Path.of(System.getProperty("groundwork.home", ""), "docs/guides/inventory.md");
+    return Files.exists(installed) ? installed.toString() : "docs/guides/inventory.md";
   }
 
   /**

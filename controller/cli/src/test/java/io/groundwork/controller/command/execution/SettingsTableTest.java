@@ -12,12 +12,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/settings.md with the settings records. Every setting has a row. One with a default
- * is named in full, and the second column has the defaults in backticks, in the order of the names.
- * Empty lists and maps are left out, and a default that the program computes has no backticks.
+ * Compares docs/reference/settings.md with the settings records. Every setting has a row. One with
+ * a default is named in full, and the second column has the defaults in backticks, in the order of
+ * the names. Empty lists and maps are left out, and a default that the program computes has no
+ * backticks.
  */
 class SettingsTableTest {
-  private final Page page = Page.read("docs/settings.md");
+  private final Page page = Page.read("docs/reference/settings.md");
   private final List<String> names = page.firstColumn();
   private final Set<String> settings;
   private final Map<String, String> defaults;

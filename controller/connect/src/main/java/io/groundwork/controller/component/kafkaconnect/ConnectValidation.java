@@ -91,7 +91,7 @@ final class ConnectValidation {
     } else if (brokers.stream().anyMatch(broker -> KeptListeners.of(broker).isPresent())) {
       atRoles(
           "workers of Kafka Connect cannot use the listeners that the adopted brokers have kept",
-          "first change to Groundwork's listeners: docs/adopted.md");
+          "first change to Groundwork's listeners: docs/guides/adopted.md");
     }
     return !brokers.isEmpty();
   }

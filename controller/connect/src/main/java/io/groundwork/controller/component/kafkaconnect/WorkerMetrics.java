@@ -36,13 +36,13 @@ final class WorkerMetrics {
                   + TASKS_NOT_CREATED,
               "connector {{ $labels.connector }} or a task of it has failed, and does not restart by itself",
               "Run 'groundwork status' for the cause",
-              "docs/connectors.md#what-if-a-task-has-failed"),
+              "docs/guides/connectors.md#failed-tasks"),
           new Alert(
               "ConnectRebalancing",
               "kafka_connect_rebalancing{$c} > 0",
               "the worker on {{ $labels.host }} has been sharing out tasks for a minute",
               "Run 'groundwork status', and read the worker's log",
-              "docs/connect.md#how-do-workers-restart"));
+              "docs/guides/connect.md#restarts-of-workers"));
 
   private WorkerMetrics() {}
 }

@@ -131,7 +131,7 @@ final class PlaybookFiles {
       problems.error(
           SourceLocation.START,
           "this is a playbook of Ansible",
-          "write its tasks as resources below plays:, as docs/playbooks.md describes");
+          "write its tasks as resources below plays:, as docs/guides/playbooks.md describes");
     } else if (!problems.hasErrors()) {
       problems.error(SourceLocation.START, "expected plays", "start with plays: and a list");
     }

@@ -139,7 +139,7 @@ class ConsoleBrowserTest {
     }
 
     follow("Runbook: A broker is down", ".runbook:not([hidden])", "groundwork start");
-    assertThat(tab.text(".runbook h3")).isEqualTo("What you see");
+    assertThat(tab.text(".runbook h3")).isEqualTo("Symptoms");
     assertThat(tab.text(".runbook ol pre")).contains("groundwork status");
     assertThat(tab.text(".runbook"))
         .contains("repair the disk (runbook-disk.md)")

@@ -248,7 +248,7 @@ class ConsolePageTest {
             "node2",
             "a disk returns errors",
             "/data/2: Input/output error",
-            "Follow docs/runbook-disk.md.",
+            "Follow docs/runbooks/runbook-disk.md.",
             4));
 
     assertThat(cluster.page().runbooks()).containsExactly(Runbook.DISK);

@@ -79,7 +79,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
                 "brokers accept every key that the CA has signed, also retired ones",
                 obstacle,
                 "Let users log in with SASL/SCRAM, or remove the cause. Until then, only a new"
-                    + " CA locks keys out: docs/security.md shows how.");
+                    + " CA locks keys out: docs/guides/security.md shows how.");
         return;
       }
     }
@@ -128,7 +128,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
           .error(
               identity.service() + " runs with a CA that has expired",
               "it would refuse the certificates of the new CA",
-              "Run 'groundwork stop', then install: docs/runbook-certificate.md shows how.");
+              "Run 'groundwork stop', then install: docs/runbooks/runbook-certificate.md shows how.");
     }
   }
 }

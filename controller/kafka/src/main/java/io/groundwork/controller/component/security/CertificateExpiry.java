@@ -47,7 +47,7 @@ final class CertificateExpiry {
               "its certificate " + expiry(own, now),
               WHY,
               own.isBefore(now)
-                  ? "Renew it: docs/runbook-certificate.md shows how."
+                  ? "Renew it: docs/runbooks/runbook-certificate.md shows how."
                   : "Run install, which renews it.");
     }
     Instant given = writtenEnd(facts, GivenCertificates.PATH);
@@ -71,8 +71,8 @@ final class CertificateExpiry {
               "the cluster's CA " + expiry(authority, now),
               WHY,
               authority.isBefore(now)
-                  ? "Replace it: docs/runbook-certificate.md shows how."
-                  : "Replace it: docs/security.md shows how.");
+                  ? "Replace it: docs/runbooks/runbook-certificate.md shows how."
+                  : "Replace it: docs/guides/security.md shows how.");
     }
   }
 

@@ -50,7 +50,7 @@ public record UserSettings(
   /** The answer to {@code login: ldap}. */
   public static final String LDAP =
       "ldap: Apache Kafka has no login with LDAP; use oauth, with a provider that reads your"
-          + " directory (docs/logins.md)";
+          + " directory (docs/guides/logins.md)";
 
   /** Creates the account of a service, which logs in with a computed password. */
   public static UserSettings ofService(

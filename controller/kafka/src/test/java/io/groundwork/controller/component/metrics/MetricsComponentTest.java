@@ -133,7 +133,10 @@ class MetricsComponentTest {
               assertThat(rule.at("/annotations/action").asText()).isNotEmpty();
             });
     assertThat(yaml.readTree(texts.get("alerts.yaml")).findValuesAsText("runbook"))
-        .contains("docs/runbook-broker.md", "docs/runbook-disk.md", "docs/runbook-quorum.md")
+        .contains(
+            "docs/runbooks/runbook-broker.md",
+            "docs/runbooks/runbook-disk.md",
+            "docs/runbooks/runbook-quorum.md")
         .allSatisfy(page -> assertThat(Path.of("..", page)).exists());
     JsonNode dashboard = yaml.readTree(texts.get("dashboard.json"));
     assertThat(dashboard.path("panels")).hasSizeGreaterThan(5);

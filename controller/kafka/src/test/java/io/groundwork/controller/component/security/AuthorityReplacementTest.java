@@ -148,7 +148,7 @@ class AuthorityReplacementTest {
         .containsExactly(
             tuple(
                 "its certificate expired at " + past,
-                "Renew it: docs/runbook-certificate.md shows how."));
+                "Renew it: docs/runbooks/runbook-certificate.md shows how."));
   }
 
   @Test

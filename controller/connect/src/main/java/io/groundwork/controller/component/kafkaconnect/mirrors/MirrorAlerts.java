@@ -26,7 +26,7 @@ public final class MirrorAlerts {
                   + ")",
               "the mirror " + mirror.name() + " copies messages that are older than " + limit,
               "Run 'groundwork status'",
-              "docs/mirror.md#is-the-standby-usable"));
+              "docs/guides/mirror.md#readiness-of-the-standby"));
       alerts.add(
           new Alert(
               "MirrorStalled",
@@ -41,7 +41,7 @@ public final class MirrorAlerts {
                   + inventory.cluster()
                   + " reads nothing from its source",
               "Run 'groundwork status'; after a fail-over, remove the mirror and write these files again",
-              "docs/runbook-site.md"));
+              "docs/runbooks/runbook-site.md"));
     }
     return alerts;
   }

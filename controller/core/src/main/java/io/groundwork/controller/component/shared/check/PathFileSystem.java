@@ -135,7 +135,7 @@ public final class PathFileSystem {
     } else if (isFull(mount)) {
       check.error(
           describeFullDisk(facts, path),
-          "the disk is full: a service with data there cannot write, and does not start; a shorter retention or remove --topic frees a broker's disk (docs/runbook-disk.md)",
+          "the disk is full: a service with data there cannot write, and does not start; a shorter retention or remove --topic frees a broker's disk (docs/runbooks/runbook-disk.md)",
           Advice.of(HostTask.ENLARGE_DISK.on(check.host(), path), AdviceStep.again()));
     } else if (there != null && !there.entries().isEmpty()) {
       check.warning(seen, "the service will need more space soon", "Free some space.");

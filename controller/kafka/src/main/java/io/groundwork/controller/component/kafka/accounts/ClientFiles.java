@@ -88,7 +88,7 @@ public final class ClientFiles {
       throw new InvalidInputException(
           "no users",
           "the inventory has no components.security, or no broker",
-          "Add it: docs/security.md shows how. Clients of other clusters need no files.");
+          "Add it: docs/guides/security.md shows how. Clients of other clusters need no files.");
     }
     Map<String, UserSettings> users = KafkaListeners.settings(brokers.get(0)).users();
     UserSettings settings = users.get(user);

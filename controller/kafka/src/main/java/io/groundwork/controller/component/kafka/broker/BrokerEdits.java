@@ -213,7 +213,7 @@ public record BrokerEdits(PlanContext planContext, Brokers brokers, Findings fin
                   + former
                   + ", but the inventory has other members, without data",
               "a new ensemble does not know the cluster's topics",
-              "Put the former members back. Then add the new ones, and remove the former ones one at a time: docs/zookeeper.md.");
+              "Put the former members back. Then add the new ones, and remove the former ones one at a time: docs/guides/zookeeper.md.");
     } else if (broker.process().isListening()
         && members.stream().noneMatch(m -> servesAtAny(m, started))) {
       on(broker, "kafka-ensemble")

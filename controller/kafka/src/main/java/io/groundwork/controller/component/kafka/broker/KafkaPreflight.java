@@ -177,7 +177,7 @@ public final class KafkaPreflight {
                     ? "Kafka " + settings.version() + " has no ZooKeeper mode"
                     : "metadata: kraft closes the way back")
                 + ", and not all brokers run in KRaft mode yet",
-            "First install Kafka 3.9.2 with kafka.metadata: migrating, then with kraft: docs/migration.md. For a new cluster, set other log_dirs.");
+            "First install Kafka 3.9.2 with kafka.metadata: migrating, then with kraft: docs/guides/migration.md. For a new cluster, set other log_dirs.");
       } else if (disk != null && disk.isKraft() && !settings.stage().hasControllers()) {
         check.error(
             directory + " has the data of a KRaft cluster",

@@ -265,7 +265,7 @@ public final class KafkaValidation {
     } else if (!stage.hasControllers() && settings.metadata() == null && controllers) {
       problems.error(
           "Kafka 3 keeps its metadata in ZooKeeper, but a host has the role kafka-controller",
-          "set kafka.metadata: migrating to move to KRaft, zookeeper to go back, or kraft once the controllers have taken over (docs/migration.md); or remove the role",
+          "set kafka.metadata: migrating to move to KRaft, zookeeper to go back, or kraft once the controllers have taken over (docs/guides/migration.md); or remove the role",
           "hosts",
           inventory.hosts().values().stream()
               .filter(h -> h.roles().contains(Controllers.NAME))

@@ -68,7 +68,7 @@ final class KeptListenerValidation {
     if (SecuritySettings.wanted(inventory).isEncrypted()) {
       return new Violation(
           "components.security defines listeners, and so does this property",
-          "keep one of them; to change to Groundwork's listeners, see docs/adopted.md");
+          "keep one of them; to change to Groundwork's listeners, see docs/guides/adopted.md");
     }
     return Broker.settings(host).listeners().isEmpty()
         ? null

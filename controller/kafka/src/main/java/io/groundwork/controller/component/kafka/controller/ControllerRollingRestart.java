@@ -208,7 +208,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
                 ? "start with an empty cluster: groundwork reset --delete-data "
                     + planContext.inventory().cluster()
                     + ", then groundwork install."
-                : "every broker still has a copy of the metadata: docs/runbook-quorum.md"
+                : "every broker still has a copy of the metadata: docs/runbooks/runbook-quorum.md"
                     + " says how to restore it."));
   }
 

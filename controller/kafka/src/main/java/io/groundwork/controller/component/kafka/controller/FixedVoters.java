@@ -56,7 +56,7 @@ record FixedVoters(Host host) {
                 host.name(),
                 seen(),
                 "its vote belongs to the lost directory, and Groundwork gives no new one to a controller in a broker's process",
-                "Replace the voter with Kafka's own tools: docs/adopted.md.",
+                "Replace the voter with Kafka's own tools: docs/guides/adopted.md.",
                 Set.of()));
   }
 

@@ -47,11 +47,13 @@ public final class MigrationOutlook {
       return null;
     }
     if (stage.hasControllers()) {
-      return "Complete the migration to KRaft (docs/migration.md)";
+      return "Complete the migration to KRaft (docs/guides/migration.md)";
     }
     return from.atLeast(MigrationValidation.BRIDGE)
-        ? "Migrate to KRaft (docs/migration.md)"
-        : "Upgrade to " + MigrationValidation.BRIDGE + ", migrate to KRaft (docs/migration.md)";
+        ? "Migrate to KRaft (docs/guides/migration.md)"
+        : "Upgrade to "
+            + MigrationValidation.BRIDGE
+            + ", migrate to KRaft (docs/guides/migration.md)";
   }
 
   private static String present(MigrationState state) {

@@ -129,7 +129,7 @@ public final class MigrationValidation {
                 + name
                 + ":"
                 + protocol
-                + ", under kafka-controller.properties: docs/adopted.md");
+                + ", under kafka-controller.properties: docs/guides/adopted.md");
   }
 
   private static @Nullable Violation same(

@@ -70,7 +70,7 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
                   : "it is one of two control planes, and etcd has no quorum without it",
               "Nothing was changed. While it runs, save a snapshot of etcd and /etc/kubernetes/pki. On the new system,"
                   + " put that directory back, restore the snapshot into /var/lib/etcd, and run kubeadm init."
-                  + " docs/rebuild-kubernetes.md has the steps, also for two control planes."));
+                  + " docs/guides/rebuild-kubernetes.md has the steps, also for two control planes."));
     }
     return endpoints()
             .anyMatch(name -> name.equals(host.address()) || name.equalsIgnoreCase(host.name()))
@@ -78,7 +78,7 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
             new Refusal(
                 NodeRecovery.REFUSED,
                 "it is the cluster's endpoint, so no node reaches an API server without it",
-                "Nothing was changed. First move the endpoint to a load balancer or a virtual address: see docs/rebuild-kubernetes.md."))
+                "Nothing was changed. First move the endpoint to a load balancer or a virtual address: see docs/guides/rebuild-kubernetes.md."))
         : Optional.empty();
   }
 

@@ -53,7 +53,7 @@ public final class WorkerExit {
         : MemberExit.refuse(
             host,
             "pods of " + String.join(" and ", roles) + " may have their data on it",
-            "First give the role to another host: docs/kubernetes-workloads.md shows the steps.");
+            "First give the role to another host: docs/guides/kubernetes-workloads.md shows the steps.");
   }
 
   /**
