@@ -67,6 +67,7 @@ public sealed interface Resource
         ClusterDns,
         ClusterFilesDeleted,
         ContainerImages,
+        CopiedDataSetAside,
         EtcdDataSetAside,
         HeldPackages,
         KubeadmUpgrade,

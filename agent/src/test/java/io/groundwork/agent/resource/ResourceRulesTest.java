@@ -219,6 +219,8 @@ class ResourceRulesTest {
             "/etc/kafka/authority.pem"),
         new ContainerImages(
             "images.tar", "sha512", Tarball.sha512(Tarball.images()), Tarball.images().length),
+        new Directory("/opt/cloned", "root", "root", "0755", false),
+        new CopiedDataSetAside("idle.service", "/opt/cloned", "/opt/cloned.copy"),
         new EtcdDataSetAside("/opt/before-rebuild"),
         KUBERNETES,
         new HeldPackages("kubeadm", List.of("kubectl"), "1.29.6"),

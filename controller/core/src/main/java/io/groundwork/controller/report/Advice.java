@@ -28,6 +28,9 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     DATA_ELSEWHERE("If the data is in another place, "),
     DATA_COPIED("If you have copied the data there, "),
     DATA_LOST("If the data is lost, "),
+    ORIGINAL_DOWN("If the original is only down, "),
+    ORIGINAL_ITSELF("If this machine is the original, or has data that no other has, "),
+    COPY_UNNEEDED("To set its data aside, "),
     RETIRED_BY_MISTAKE("If it was retired by mistake, "),
 
     OLD_MESSAGES_UNNEEDED("To give up its older messages, "),

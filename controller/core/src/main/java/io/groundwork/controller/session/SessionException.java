@@ -33,7 +33,11 @@ public class SessionException extends FailureException {
   }
 
   SessionException(String host, String what, String why, String nextStep, int exitCode) {
-    super(new Event.Failed(host, what, why, nextStep, exitCode));
+    this(host, new Event.Failed(host, what, why, nextStep, exitCode));
+  }
+
+  private SessionException(String host, Event.Failed failure) {
+    super(failure);
     this.host = host;
   }
 
@@ -122,6 +126,15 @@ public class SessionException extends FailureException {
     @Override
     public SessionException forHost(String other) {
       return new HostKeyException(other, this);
+    }
+  }
+
+  /** The reason why a run goes on without a machine that has the identity of another host. */
+  public static class CopyException extends SessionException {
+    private static final long serialVersionUID = 1L;
+
+    public CopyException(String host, Event.Failed failure) {
+      super(host, failure);
     }
   }
 

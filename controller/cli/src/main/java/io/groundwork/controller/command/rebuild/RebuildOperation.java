@@ -112,6 +112,9 @@ public final class RebuildOperation implements Operation {
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
+    if (!CopyCleanup.clearIfCopy(context, review, host, facts, options)) {
+      return;
+    }
     if (fresh.isEmpty()) {
       Facts own = facts.getOrDefault(name, Facts.NONE);
       steps.requireRebuildable(own);
@@ -173,7 +176,7 @@ public final class RebuildOperation implements Operation {
 
   private PlanContext connect(RunContext context, Inventory hosts) {
     return new Preflight(context.withInventory(hosts))
-        .connect(options.dryRun() ? Access.VERIFY : Access.CHANGE);
+        .connectPart(options.dryRun() ? Access.VERIFY : Access.CHANGE);
   }
 
   /** Returns how each cluster of the host can recover it. */

@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.facts.DataDiskUsage;
 import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -82,7 +83,12 @@ public final class StatusReader {
     List<StatusLine> lines = new ArrayList<>();
     List<String> away = new ArrayList<>();
     for (String host : planContext.unreachable()) {
-      if (context.sessionPool().hasDeadDisk(host)) {
+      Event.Failed copy = context.sessionPool().copyFailure(host).orElse(null);
+      if (copy != null) {
+        lines.add(
+            new StatusLine(
+                "hosts", host, "copy", Level.ERROR, copy.what() + ". " + copy.nextStep()));
+      } else if (context.sessionPool().hasDeadDisk(host)) {
         String text = "the host answers, but its services were not checked, and may still run";
         lines.add(new StatusLine("hosts", host, StatusLine.DEAD_DISK, Level.ERROR, text));
       } else {

@@ -28,8 +28,6 @@ import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,9 +67,10 @@ final class GatherFacts {
   /**
    * Connects to all hosts and waits for the results. Returns them without archives.
    *
+   * @param isLeftOut selects the cloned machines that the run goes on without
    * @throws RunAbortedException if another run holds a lock, or the run is cancelled
    */
-  PlanContext gather() {
+  PlanContext gather(Predicate<MachineCopy> isLeftOut) {
     HostExecutor executor = context.executor();
     List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
     for (Host host : runInputs.inventory().hosts().values()) {
@@ -84,6 +84,12 @@ final class GatherFacts {
         if (hostResult.facts() != null) {
           facts.put(hostResult.host(), hostResult.facts());
         }
+      }
+      PlanContext all = new PlanContext(runInputs.inventory(), facts, Map.of());
+      for (MachineCopy copy :
+          new MachineCopies(context, all).all().stream().filter(isLeftOut).toList()) {
+        facts.remove(copy.host());
+        leaveOut(copy.host(), new SessionException.CopyException(copy.host(), copy.failure()));
       }
     } finally {
       new AbsenceReport(context, new PlanContext(runInputs.inventory(), facts, Map.of()))
@@ -182,10 +188,14 @@ final class GatherFacts {
       runInputs.events().add(e.failure());
       throw new RunAbortedException("locked");
     } catch (SessionException e) {
-      failures.put(name, e);
-      context.sessionPool().drop(name, e, context.executor());
+      leaveOut(name, e);
       return new HostResult(name, null);
     }
+  }
+
+  private void leaveOut(String host, SessionException cause) {
+    failures.put(host, cause);
+    context.sessionPool().drop(host, cause, context.executor());
   }
 
   /** Adds a session to the run. */
@@ -234,49 +244,5 @@ final class GatherFacts {
             component ->
                 host.has(component.schema().name())
                     && component.requirements(runInputs.inventory(), host).needsProbe());
-  }
-
-  /**
-   * Takes the locks of the hosts.
-   *
-   * <p>If two runs start at the same moment, each may get some of the locks, and both would be
-   * refused. So the run that holds the lock of the alphabetically first host tries the others once
-   * more. By then the other run has given up and released its locks. The node itself also waits
-   * some seconds before it refuses a lock.
-   */
-  static final class HostLocks {
-    private final String first;
-    private final String lockOwner;
-    private volatile boolean leads;
-
-    /**
-     * @param hosts names of all hosts whose locks are taken
-     * @param lockOwner the run and its operator, shown to others who find a host locked
-     */
-    HostLocks(Collection<String> hosts, String lockOwner) {
-      this.first = hosts.isEmpty() ? "" : Collections.min(hosts);
-      this.lockOwner = lockOwner;
-    }
-
-    /**
-     * Takes the lock of a host; see {@link Session#lock}.
-     *
-     * @throws LockHeldException if another run holds it
-     */
-    Optional<String> take(Session session) {
-      Optional<String> whyUnwritable;
-      try {
-        whyUnwritable = session.lock(lockOwner);
-      } catch (LockHeldException e) {
-        if (!leads) {
-          throw e;
-        }
-        whyUnwritable = session.lock(lockOwner);
-      }
-      if (session.host().equals(first)) {
-        leads = true;
-      }
-      return whyUnwritable;
-    }
   }
 }

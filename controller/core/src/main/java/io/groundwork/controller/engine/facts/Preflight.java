@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Starts every run: connects to the hosts, and gathers their facts. */
 public final class Preflight {
@@ -62,13 +63,22 @@ public final class Preflight {
   }
 
   /**
-   * Connects to the hosts and gathers their facts. Unreachable hosts are reported. The returned
-   * plan context has no archives.
+   * Connects to the hosts and gathers their facts. Unreachable hosts are reported. Cloned machines
+   * count as unreachable, because their files describe another host. The returned plan context has
+   * no archives.
    */
   public PlanContext connect(Access access) {
-    PlanContext reached = new GatherFacts(context, access).gather();
-    context.hostOutcomes().markUnreachable(reached.unreachable());
+    return connect(access, copy -> access != Access.DESCRIBE);
+  }
 
+  /** Does the same with a part of the inventory, which may lack the original of a copy. */
+  public PlanContext connectPart(Access access) {
+    return connect(access, copy -> copy.state() != MachineCopy.OriginalState.UNLISTED);
+  }
+
+  private PlanContext connect(Access access, Predicate<MachineCopy> isLeftOut) {
+    PlanContext reached = new GatherFacts(context, access).gather(isLeftOut);
+    context.hostOutcomes().markUnreachable(reached.unreachable());
     return reached;
   }
 
@@ -208,8 +218,11 @@ public final class Preflight {
 
   private void tellMissing(String host) {
     String text =
-        "not checked, because it cannot be reached; its clusters are checked only through"
-            + " the other members";
+        "not checked, because it "
+            + (context.sessionPool().copyFailure(host).isPresent()
+                ? "is a copy"
+                : "cannot be reached")
+            + "; its clusters are checked only through the other members";
     runInputs.events().add(new Event.Note(host, "", text));
   }
 

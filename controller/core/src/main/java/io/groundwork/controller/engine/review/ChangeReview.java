@@ -203,6 +203,18 @@ public final class ChangeReview {
     return context.sessionPool().allowChangesDuring(planner);
   }
 
+  /** Lets this work clear a cloned machine. It is no member, so no check of a cluster applies. */
+  public void clearCopy(Runnable work) {
+    boolean unused =
+        context
+            .sessionPool()
+            .allowChangesDuring(
+                () -> {
+                  work.run();
+                  return true;
+                });
+  }
+
   private void warnIfOlder(PlanContext hosts, @Nullable IntendedChange change) {
     older = new OlderInventory(context, command, hosts, host -> records.isOfCluster(hosts, host));
     if (!isInRound) {
