@@ -9,6 +9,8 @@ public final class FailureCause {
   private static final Set<String> DECISIVE =
       Set.of(
           "unit-stopped",
+          "data-guard-closed",
+          "data-guard-held",
           "file-system-full",
           "killed-for-memory",
           "threads-exhausted",
