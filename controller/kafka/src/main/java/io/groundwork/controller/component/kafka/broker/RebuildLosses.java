@@ -117,7 +117,8 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
                 ? ""
                 : "; so would the replicas on the brokers "
                     + down
-                    + ", unless you bring these back first");
+                    + ", unless you bring these back first")
+            + olderReplicas(lost, state);
     if (topics.isCut(GIVEN_UP)) {
       return new DataLoss(
           host.name(),
@@ -139,5 +140,22 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
                 AdviceStep.again("--lose", String.join(",", topics.names())));
     return new DataLoss(
         Finding.error(host.name(), "rebuild-loss", seen, why, advice), topics.names());
+  }
+
+  /** Says what an accepted loss would keep. */
+  private String olderReplicas(List<PartitionReplicas> lost, AssignedPartitions state) {
+    List<PartitionReplicas> surviving =
+        lost.stream()
+            .filter(
+                each ->
+                    each.replicas().stream()
+                        .anyMatch(
+                            id -> !own.contains(id) && state.registeredBrokers().contains(id)))
+            .toList();
+    return surviving.isEmpty()
+        ? "; no running broker has an older replica"
+        : "; running brokers have older replicas of "
+            + LogDirectoryChange.some(surviving)
+            + ", which rebuild keeps";
   }
 }

@@ -153,7 +153,19 @@ class BrokerDataMissingTest {
     assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
         .singleElement()
         .asString()
-        .contains("replicas on the brokers [2], unless you bring these back first");
+        .contains(
+            "replicas on the brokers [2], unless you bring these back first",
+            "no running broker has an older replica");
+  }
+
+  @Test
+  void aLossSaysWhichPartitionsHaveAnOlderReplica() {
+    partition("alone", "[0]", "[0]");
+    partition("shared", "[0,2]", "[0]");
+    assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
+        .singleElement()
+        .asString()
+        .contains("running brokers have older replicas of shared-0, which rebuild keeps");
   }
 
   @Test
