@@ -229,6 +229,10 @@ public sealed interface NodeQuery<A extends Answer>
       List<String> directories, Map<String, RetentionLimit> limits, int timeoutMillis)
       implements OfHost<Answer.Sizes> {}
 
+  /** Reads where these partitions end in a broker's log directories, whether it runs or not. */
+  record ReplicaEnds(List<String> directories, List<String> partitions, int timeoutMillis)
+      implements OfHost<HostAnswer.ReplicaEnds> {}
+
   /** Reads the topic ids that these log directories have. */
   record TopicIds(List<String> directories, int timeoutMillis)
       implements OfHost<HostAnswer.TopicIds> {}

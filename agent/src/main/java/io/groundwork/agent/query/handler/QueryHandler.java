@@ -1,6 +1,7 @@
 package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.data.ExpiredSegments;
+import io.groundwork.agent.data.ReplicaLogs;
 import io.groundwork.agent.diagnosis.ProcessHealthReader;
 import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
@@ -89,6 +90,7 @@ public final class QueryHandler implements AutoCloseable {
         q -> new DiskFree(new LiveView(), new SystemCommands()).answer(q));
     on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
     on(NodeQuery.ExpiredBytes.class, q -> ExpiredSegments.answer(q, new LiveView()));
+    on(NodeQuery.ReplicaEnds.class, q -> ReplicaLogs.answer(q, new LiveView()));
     on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
     on(NodeQuery.ConfigurationText.class, q -> ConfigurationTextReader.answer(q, new LiveView()));
     on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));

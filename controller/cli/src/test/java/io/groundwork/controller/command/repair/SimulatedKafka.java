@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -44,6 +45,9 @@ final class SimulatedKafka {
 
   /** Whether a message arrives after every change that leaves two replicas in sync. */
   boolean isWrittenTo;
+
+  /** Whether the cluster has stored unclean.leader.election.enable for the topic. */
+  boolean isUnclean;
 
   /** Whether a gate waits in a run that starts enough voters. */
   BooleanSupplier isMajorityStarting = () -> false;
@@ -141,6 +145,12 @@ final class SimulatedKafka {
               .distinct()
               .filter(each -> !host.list(each).isEmpty())
               .collect(Collectors.toMap(each -> each, host::list)));
+    } else if (query instanceof NodeQuery.ReplicaEnds) {
+      long end = messages(host.brokerId);
+      return new HostAnswer.ReplicaEnds(
+          host.list(SimulatedHost.LOGS).contains("orders-0")
+              ? Map.of("orders-0", new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, ""))
+              : Map.of());
     } else if (query instanceof NodeQuery.Connect to) {
       return hosts.stream()
               .anyMatch(
@@ -180,7 +190,13 @@ final class SimulatedKafka {
             "{\"endpoints\":[\"PLAINTEXT://" + endpoint(id) + "\"]}");
         znodes.put(chroot + "/controller", "{\"brokerid\":" + controller() + "}");
       }
+      if (isUnclean && tree.roots().get(0).endsWith("/config/brokers")) {
+        znodes.put(
+            tree.roots().get(1), "{\"config\":{\"unclean.leader.election.enable\":\"true\"}}");
+      }
       return new ClusterAnswer.Znodes(znodes);
+    } else if (query instanceof KafkaQuery.TopicValues) {
+      return new ClusterAnswer.TopicValues(Map.of("orders", Boolean.toString(isUnclean)));
     } else if (isKraft && registered.isEmpty()) {
       return query instanceof KafkaQuery.Settings settings && settings.isController()
           ? askBroker(query)

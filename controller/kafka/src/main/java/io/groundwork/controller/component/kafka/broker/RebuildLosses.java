@@ -56,11 +56,14 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
         return losses;
       }
       PartitionDirectories there = data.query(nodeQueries);
+      ReplicaComparison replicas = new ReplicaComparison(others, own, data);
+      Set<String> outdated = replicas.outdated(state, nodeQueries);
       List<PartitionReplicas> lost =
           state.partitions().stream()
-              .filter(each -> !there.holds(each))
+              .filter(each -> !there.holds(each) || outdated.contains(each.toString()))
               // One without any in-sync replica may never have had a leader, or a directory.
-              .filter(each -> each.inSync().isEmpty() ? !gone.isEmpty() : mayLead(each, state))
+              .filter(
+                  each -> each.inSync().isEmpty() ? !gone.isEmpty() : replicas.mayLead(each, state))
               .toList();
       if (!lost.isEmpty()) {
         losses.add(loss(lost, gone, state));
@@ -78,12 +81,6 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
               Set.of()));
     }
     return losses;
-  }
-
-  private boolean mayLead(PartitionReplicas partition, AssignedPartitions state) {
-    return partition.inSync().stream().anyMatch(own::contains)
-        && partition.inSync().stream()
-            .noneMatch(id -> !own.contains(id) && state.registeredBrokers().contains(id));
   }
 
   /**
@@ -109,10 +106,10 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
             + topics.examples(SHOWN)
             + (topics.isCut(SHOWN) ? " (" + topics.count() + " topics)" : "")
             + (gone.isEmpty()
-                ? ", and kafka.log_dirs lack " + LogDirectoryChange.some(lost)
+                ? ", and kafka.log_dirs lack all or part of " + LogDirectoryChange.some(lost)
                 : ", and there is no data in " + String.join(", ", gone));
     String why =
-        "the broker would start with empty partitions, and the messages that only it had would be lost permanently"
+        "the broker would start with empty or shorter partitions, and the messages that only it had would be lost permanently"
             + (down.isEmpty()
                 ? ""
                 : "; so would the replicas on the brokers "

@@ -139,7 +139,7 @@ class BrokerDataMissingTest {
     brokerId("node1", 0);
     directories.put("/var/lib/kafka", "meta.properties");
     assertThat(missingData().seen())
-        .isEqualTo("the log directories lack partitions of broker 0: alone-0");
+        .isEqualTo("the log directories lack all or part of the partitions of broker 0: alone-0");
     assertThat(checkStart()).isInstanceOf(Verdict.Never.class);
     assertThat(memberRecovery().dataLosses(cluster.facts("node1").build(), nodeQueries))
         .flatExtracting(MemberRecovery.DataLoss::names)
