@@ -29,6 +29,6 @@ commands:
   The checks run them:
     [verify, status, client]
   They change no host:
-    [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, schema, completion, manual]
+    [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
   They create labs:
     [lab, demo]
