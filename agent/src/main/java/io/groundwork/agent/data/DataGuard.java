@@ -80,6 +80,13 @@ public record DataGuard(DataRecord record) {
         fi
       }
 
+      # Kafka would read the timestamp 0 from a time index of zeros, and delete the segment as expired.
+      # It builds the indexes again if the offset index is missing.
+      forget_zeroed_indexes() {
+        LC_ALL=C timeout 10 find "$path/" -maxdepth 2 -type f -name '*.timeindex' -size +0 ! -size 10485756c ! -path '*/__cluster_metadata-0/*' -exec grep -LZaz . {} + |
+          xargs -0 -r sh -c 'for file; do rm -f "${file%.timeindex}.index" "$file"; done' sh
+      }
+
       # The option mountpoint does the same for a disk that is not mounted, and ends with its mount.
       withhold() {
         present=$(mounted TARGET "$mount")
@@ -112,6 +119,7 @@ public record DataGuard(DataRecord record) {
         disk=$(mounted TARGET "$mount")
         why=$(difference)
         [ -n "$why" ] || [ "$kind" != member ] || force_recovery
+        [ -n "$why" ] || [ "$kind" != member ] || forget_zeroed_indexes
         [ -n "$why" ] || continue
         echo "data-gone: $path $why; its data was on $mount. Mount the disk, or run groundwork plan." >&2
         if [ "$kind" = export ]; then withhold; else failed=1; fi

@@ -145,6 +145,11 @@ public record Facts(
         unreadable);
   }
 
+  /** Checks whether a process of the unit listens on a port. */
+  public boolean isListening(String unit) {
+    return listeners.stream().anyMatch(each -> each.unit().equals(unit));
+  }
+
   /** Checks whether a directory, or something that was requested in it, cannot be read. */
   public boolean isUnreadable(String directory) {
     return unreadable.stream().anyMatch(each -> each.isIn(directory));

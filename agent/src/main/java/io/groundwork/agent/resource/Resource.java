@@ -69,6 +69,7 @@ public sealed interface Resource
         ContainerImages,
         CopiedDataSetAside,
         EtcdDataSetAside,
+        FilesSetAside,
         HeldPackages,
         KubeadmUpgrade,
         KubeletUpgrade,

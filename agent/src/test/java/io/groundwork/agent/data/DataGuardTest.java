@@ -153,6 +153,23 @@ class DataGuardTest {
   }
 
   @Test
+  void aTimeIndexOfZerosGoesWithItsOffsetIndexSoThatKafkaBuildsBothAgain() throws Exception {
+    Path partition = data.resolve("orders-0");
+    SegmentFiles.write(partition, 0, 1);
+    SegmentFiles.write(partition, 10, 2);
+    Files.write(partition.resolve("00000000000000000000.timeindex"), new byte[24]);
+
+    assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
+
+    assertThat(partition.toFile().list())
+        .containsExactlyInAnyOrder(
+            "00000000000000000000.log",
+            "00000000000000000010.log",
+            "00000000000000000010.index",
+            "00000000000000000010.timeindex");
+  }
+
+  @Test
   void onlyTheExportThatIsGoneIsWithheldUntilItIsBack() throws Exception {
     String other = data + "2 a(rw)\n";
     String own = data + " a(rw)\n" + data + " *(ro)\n";

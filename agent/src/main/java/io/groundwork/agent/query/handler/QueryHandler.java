@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.damage.DamagedFileSearch;
 import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.data.ReplicaLogs;
 import io.groundwork.agent.diagnosis.ProcessHealthReader;
@@ -11,6 +12,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DownloadQuery;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.query.FormerMembers;
@@ -91,6 +93,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
     on(NodeQuery.ExpiredBytes.class, q -> ExpiredSegments.answer(q, new LiveView()));
     on(NodeQuery.ReplicaEnds.class, q -> ReplicaLogs.answer(q, new LiveView()));
+    on(DamagedFiles.Query.class, q -> DamagedFileSearch.answer(q, new LiveView()));
     on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
     on(NodeQuery.ConfigurationText.class, q -> ConfigurationTextReader.answer(q, new LiveView()));
     on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));

@@ -24,6 +24,11 @@ public final class FailureCause {
 
   private FailureCause() {}
 
+  /** Checks whether the cause is a full disk, which also damages files, and must be freed first. */
+  public static boolean isFullDisk(RecognizedCause cause) {
+    return cause.name().equals("file-system-full");
+  }
+
   /** Returns the cause in a log whose host cannot be asked. */
   public static Optional<RecognizedCause> of(String message, String log) {
     return of(message, log, PresentState.UNKNOWN);

@@ -31,6 +31,9 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     ORIGINAL_DOWN("If the original is only down, "),
     ORIGINAL_ITSELF("If this machine is the original, or has data that no other has, "),
     COPY_UNNEEDED("To set its data aside, "),
+    NO_OTHER_COPY("If no other member can be brought back first, "),
+    CAUSE_REMOVED("Once the cause is removed, "),
+    DATA_DAMAGED("If the cause is in its data, "),
     RETIRED_BY_MISTAKE("If it was retired by mistake, "),
 
     OLD_MESSAGES_UNNEEDED("To give up its older messages, "),

@@ -74,6 +74,7 @@ public sealed interface AdviceStep {
     RESTORE_DATA("put all files of %2$s back on %1$s"),
     MOVE_AWAY("move all files of %2$s on %1$s to another place"),
     SET_ADDRESS("give the machine that answers as %s the address %s"),
+    RESTORE_FILE("put an intact %2$s back on %1$s"),
     RUN_AS_ROOT("run \"%2$s\" as root on %1$s"),
     STOP_UNIT("stop %2$s on %1$s");
 

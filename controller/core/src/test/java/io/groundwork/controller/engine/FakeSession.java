@@ -9,6 +9,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
@@ -104,6 +105,9 @@ public class FakeSession implements Session {
     journal.add(name + " connect");
     return this;
   }
+
+  /** Answers the search for damaged files. */
+  public volatile Function<DamagedFiles.Query, Answer> damage = query -> DamagedFiles.NONE;
 
   @Override
   public String host() {
@@ -235,6 +239,9 @@ public class FakeSession implements Session {
     }
     if (query instanceof ProcessHealth.Query asked) {
       return processes.getOrDefault(asked.unit(), new ProcessHealth(null, null, null));
+    }
+    if (query instanceof DamagedFiles.Query asked) {
+      return damage.apply(asked);
     }
     if (query instanceof NodeQuery.DiskUsage) {
       return new Answer.Disks(disks);

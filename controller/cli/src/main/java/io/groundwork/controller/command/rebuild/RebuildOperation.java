@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings a reinstalled machine back into its cluster: checks that the other members can give it its
  * data, accepts its new host key on proof, restores its old ids, keeps the data that survived, and
- * waits until the rest has been copied. The other hosts change only to lock its old key out.
+ * waits until the rest has been copied. Damaged files are set aside first. The other hosts change
+ * only to lock its old key out.
  *
  * <p>The new host key is accepted, and the machine is logged in to, only after the checks of the
  * other members have passed. Nothing on the machine changes while data that only it had would be
@@ -115,8 +116,11 @@ public final class RebuildOperation implements Operation {
     if (!CopyCleanup.clearIfCopy(context, review, host, facts, options)) {
       return;
     }
+    Facts found = facts.getOrDefault(name, Facts.NONE);
+    HostDamage damage = HostDamage.find(context, host, found);
+    Facts own = damage.without(found);
+    facts.put(name, own);
     if (fresh.isEmpty()) {
-      Facts own = facts.getOrDefault(name, Facts.NONE);
       steps.requireRebuildable(own);
       FormerMembership.requireRecoverable(context, name, recoveries(context, all, rest, host), own);
     }
@@ -126,6 +130,7 @@ public final class RebuildOperation implements Operation {
             known,
             recoveries(context, all, rest, known),
             options)
+        .repairing(damage)
         .run(review, facts);
   }
 

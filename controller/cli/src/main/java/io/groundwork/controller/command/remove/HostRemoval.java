@@ -141,8 +141,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   RunContext others(RunContext context) {
     Set<String> change = new HashSet<>(context.scope().changeableHosts());
     change.retainAll(remaining.hosts().keySet());
-    RunScope scope =
-        new RunScope(change, context.scope().selectedComponents(), context.scope().forks());
+    RunScope scope = context.scope().withHosts(change);
     return new RunContext(
         context.runInputs().withInventory(remaining),
         scope,

@@ -62,7 +62,7 @@ class MachineCopyTest {
         .file(InstalledHosts.EVIDENCE, new InstalledHosts(1, all).file().content())
         .directory(DATA, "meta.properties")
         .file(DataEvidence.directory(DATA), state(Content.FILLED))
-        .file(DATA + "/meta.properties", "node.id=" + (number - 1));
+        .file(DATA + "/meta.properties", "version=1\ncluster.id=AAA\nnode.id=" + (number - 1));
   }
 
   private static String state(Content content) {
@@ -220,7 +220,7 @@ class MachineCopyTest {
 
   @Test
   void theHostsOwnDiskStaysUnderAClonedSystem() {
-    addCloneOfNode2().file(DATA + "/meta.properties", "node.id=3");
+    addCloneOfNode2().file(DATA + "/meta.properties", "version=1\ncluster.id=AAA\nnode.id=3");
     assertThat(rebuildNode4(false)).containsExactly("stopped kafka.service", NO_RECORD);
   }
 

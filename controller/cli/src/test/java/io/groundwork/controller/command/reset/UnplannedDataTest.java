@@ -35,7 +35,7 @@ class UnplannedDataTest {
             new FormerDirectories("kafka.service").file(),
             "format=1\n/dropped\n/reused\n/emptied\n/var/lib/kafka\n")
         .file("/dropped/meta.properties", own)
-        .file("/reused/meta.properties", "cluster.id=other\nnode.id=0\n");
+        .file("/reused/meta.properties", "version=1\ncluster.id=other\nnode.id=0\n");
   }
 
   private List<String> reset(@Nullable String data) {

@@ -103,14 +103,20 @@ final class Diagnostics {
 
   private Optional<RecognizedCause> cause(
       String host, DiagnosisRequest request, String error, Symptoms symptoms) {
-    return FailureCause.of(
-        error,
-        symptoms.logText(),
-        new PresentState(
-            query -> context.sessionPool().send(host, query),
-            symptoms.state(),
-            request.paths(),
-            requests.user(host, request.unit())));
+    Optional<RecognizedCause> logged =
+        FailureCause.of(
+            error,
+            symptoms.logText(),
+            new PresentState(
+                query -> context.sessionPool().send(host, query),
+                symptoms.state(),
+                request.paths(),
+                requests.user(host, request.unit())));
+    if ((symptoms.isHealthy() && logged.isEmpty())
+        || logged.filter(FailureCause::isFullDisk).isPresent()) {
+      return logged;
+    }
+    return new DamageSearch(context).cause(host, request.unit(), logged).or(() -> logged);
   }
 
   /**
@@ -119,8 +125,9 @@ final class Diagnostics {
    */
   boolean failureRecurs(Gate.Suspect service) {
     return FailureCause.of("", ask(service.host(), requests.of(service)).logText())
-        .filter(RecognizedCause::isPermanent)
-        .isPresent();
+            .filter(RecognizedCause::isPermanent)
+            .isPresent()
+        || new DamageSearch(context).of(service.host(), service.unit()).isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.gate;
 
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Step;
@@ -12,6 +13,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.Ticker;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
 import io.groundwork.controller.report.RunAbortedException;
@@ -189,6 +191,7 @@ public final class GateRunner {
     Verdict verdict = await(gate);
     long millis = (ticker.nanos() - start) / 1_000_000;
     boolean passed = verdict instanceof Verdict.Pass;
+    Reason reason = passed ? null : diagnose(gate, verdict.why());
     context.report(
         new Event.GateChecked(
                 gate.host(),
@@ -197,9 +200,16 @@ public final class GateRunner {
                 passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
                 verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
                 millis,
-                passed ? null : diagnose(gate, verdict.why()))
-            .withAdvice(verdict instanceof Verdict.Never never ? never.advice() : null));
+                reason)
+            .withAdvice(advice(verdict, reason)));
     return verdict;
+  }
+
+  private static @Nullable Advice advice(Verdict verdict, @Nullable Reason reason) {
+    if (reason != null && reason.cause().equals(FileDamage.CHECK)) {
+      return FileDamage.repair(reason.host());
+    }
+    return verdict instanceof Verdict.Never never ? never.advice() : null;
   }
 
   private Verdict await(Gate gate) {
@@ -211,9 +221,10 @@ public final class GateRunner {
     waits.add(wait);
     try {
       context.cancellation().throwIfCancelled();
+      GateTimeout timeout = context.scope().isDryRun() ? GateTimeout.ONCE : timeouts.apply(gate);
       return gate instanceof TrialGate trial
-          ? gatePoller.await(gate, timeouts.apply(gate), () -> trial.attempt(context.sessionPool()))
-          : gatePoller.await(gate, timeouts.apply(gate));
+          ? gatePoller.await(gate, timeout, () -> trial.attempt(context.sessionPool()))
+          : gatePoller.await(gate, timeout);
     } catch (InterruptedException e) {
       String full = wait.fullDisk();
       if (full.isEmpty() || context.cancellation().isCancelled()) {

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
@@ -27,6 +28,7 @@ final class RepairScope {
   private static final Set<String> DISK_CHECKS =
       Set.of(
           PathFileSystem.DATA_PLACE,
+          FileDamage.CHECK,
           "data-disk",
           "data-owner",
           "log-dirs",

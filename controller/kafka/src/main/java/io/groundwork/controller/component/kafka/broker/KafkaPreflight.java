@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -141,14 +142,11 @@ public final class KafkaPreflight {
           "no broker id in the inventory or in " + String.join(", ", BrokerId.paths(host)),
           "a broker's id must never change, so Groundwork does not generate one",
           "Set hosts." + host.name() + ".kafka.id.");
-    } else if (known == null && id.onDisk().containsValue("")) {
-      check.error(
-          said(id),
-          "the file is damaged; Groundwork never overwrites it",
-          "Check the file on "
-              + host.name()
-              + ". If the data there is not needed, empty the directory by hand. Otherwise set"
-              + " kafka.log_dirs to another directory.");
+    } else if (id.onDisk().containsValue("")) {
+      id.onDisk().entrySet().stream()
+          .filter(each -> each.getValue().isEmpty())
+          .map(each -> FileDamage.ofIdentity(host.name(), Broker.UNIT, each.getKey()))
+          .forEach(check.findings()::add);
     } else if (known == null) {
       check.error(
           said(id),
@@ -195,10 +193,7 @@ public final class KafkaPreflight {
   private static String said(BrokerId id) {
     StringBuilder said = new StringBuilder();
     id.onDisk()
-        .forEach(
-            (path, seen) ->
-                said.append(path)
-                    .append(seen.isEmpty() ? " has no broker id, " : " has id " + seen + ", "));
+        .forEach((path, seen) -> said.append(path).append(" has id ").append(seen).append(", "));
     return said + "the inventory has " + (id.configured() == null ? "none" : id.configured());
   }
 
@@ -248,7 +243,8 @@ public final class KafkaPreflight {
       Map<String, String> ids = new LinkedHashMap<>();
       for (String path : BrokerId.paths(host)) {
         FileFact file = facts.files().get(path);
-        String id = file == null ? "" : read(file.content());
+        String id =
+            file == null || MetaProperties.isDamaged(facts, path) ? "" : read(file.content());
         if (!id.isEmpty()) {
           ids.put(path, id);
         }
