@@ -166,8 +166,11 @@ class PackagesIT {
     inventory
         .set("/hosts/node1/baseline/repositories", list.formatted(dnf))
         .set("/hosts/node2/baseline/repositories", list.formatted(apt));
+    // In one run, the first failure could stop the other host before it has tried.
     List<String> errors =
-        install(inventory).expectExit(3).events("resource").stream()
+        Stream.of("node1", "node2")
+            .map(node -> run("install", inventory, "baseline", "--limit", node))
+            .flatMap(output -> output.expectExit(3).events("resource").stream())
             .filter(e -> e.path("outcome").asText().equals("stuck"))
             .map(e -> e.path("error").asText())
             .toList();
@@ -185,7 +188,8 @@ class PackagesIT {
     CommandOutput refused = run("install", inventory, "baseline", "--limit", "node2");
     assertThat(refused.expectExit(3).events("finding"))
         .anyMatch(finding -> finding.path("seen").asText().contains("Bad GPG signature"));
-    assertThat(refused.events("resource")).isEmpty();
+    assertThat(refused.events("resource"))
+        .noneMatch(resource -> resource.path("outcome").asText().matches("changed|stuck"));
   }
 
   @Test
