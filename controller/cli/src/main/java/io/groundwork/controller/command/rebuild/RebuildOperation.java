@@ -98,6 +98,12 @@ public final class RebuildOperation implements Operation {
     PendingStages steps = new PendingStages(context.withInventory(others), rest);
     Optional<HostKeys.Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
+      Optional<Event.Failed> together =
+          new ReinstalledMajority(context, rest, host, keys).refusal();
+      if (together.isPresent() && !options.dryRun()) {
+        accept(context, host, fresh.get());
+      }
+      together.ifPresent(context::refuse);
       requireNotBlocked(context, rest);
       steps.requireRebuildable(Facts.NONE);
       FormerMembership.requireRecoverable(

@@ -258,6 +258,8 @@ final class SimulatedHost extends FakeSession {
       files.putIfAbsent(LOGS + "/meta.properties", "version=0\nbroker.id=" + brokerId);
     } else if (unit.equals(ZooKeeper.UNIT)) {
       files.put("/var/lib/zookeeper/version-2/log.1", "");
+    } else if (unit.equals(Controllers.UNIT)) {
+      files.put("/var/lib/kafka-controller/__cluster_metadata-0/" + "0".repeat(20) + ".log", "");
     }
     running.add(unit);
     kafka.settle();

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.data.DataEvidence;
-import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.StoredReplicas;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
@@ -64,15 +63,12 @@ public record BrokerData(Host host, Facts facts) {
         lacking.put(directory, new ArrayList<>(stored.content().lines().toList()));
       }
     }
-    DataRecord record = HostData.of(facts).record();
+    HostData recorded = HostData.of(facts);
     lacking.forEach(
         (directory, names) -> {
           names.removeAll(moved);
           // Kafka creates the checkpoint at its first start with a directory.
-          if (record
-              .entry(directory)
-              .filter(each -> each.isInUse() && !each.awaitsFiles())
-              .isEmpty()) {
+          if (!recorded.hasBeenFilled(directory)) {
             names.remove(StoredReplicas.CHECKPOINT);
           }
         });

@@ -111,7 +111,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
       // A disk that the run mounts explains missing data, but not data in the former directory.
       if (starting.contains(controller.name()) && (isThere || awaitsDisk(controller))) {
         move.beforeStart(nodeQueries)
-            .or(() -> isThere ? move.unfinishedRestore() : Optional.empty())
+            .or(() -> isThere ? move.lostLog(nodeQueries) : Optional.empty())
             .ifPresent(findings::add);
       } else if (restarting.contains(controller.name()) && isThere) {
         move.beforeRestart(controllers.all().size()).ifPresent(findings::add);
