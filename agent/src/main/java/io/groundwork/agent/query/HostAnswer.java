@@ -154,4 +154,15 @@ public sealed interface HostAnswer extends Answer {
   record AdmittedSources(Map<Integer, List<String>> byPort) implements HostAnswer {
     public static final String EVERYBODY = "*";
   }
+
+  /** Entries of a service's log, the newest first. */
+  record LogEntries(List<Entry> all) implements HostAnswer {
+    /**
+     * One entry.
+     *
+     * @param message its first line, without the time
+     * @param exception the innermost exception below it; empty if it has none
+     */
+    public record Entry(long ageSeconds, String message, String exception) {}
+  }
 }

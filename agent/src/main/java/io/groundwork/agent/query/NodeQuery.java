@@ -39,6 +39,7 @@ public sealed interface NodeQuery<A extends Answer>
         PortResults.Query,
         ProcessHealth.Query,
         DamagedFiles.Query,
+        ServiceQuery,
         NodeQuery.Confirm,
         NodeQuery.ReadOnly,
         NodeQuery.Trial {

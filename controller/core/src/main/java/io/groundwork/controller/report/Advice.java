@@ -38,6 +38,7 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
 
     OLD_MESSAGES_UNNEEDED("To give up its older messages, "),
     TOPIC_UNNEEDED("To give up the whole topic, "),
+    THROTTLE_UNNEEDED("Unless the throttle is wanted, "),
     LOSS_ACCEPTED("To accept the loss, "),
     FORMER_NAME_WANTED("To give the machine its own name back, "),
     PRESENT_NAME_WANTED("To leave it so, "),

@@ -76,6 +76,14 @@ public final class RebuildCommand implements Callable<Integer> {
   private Set<String> ignoredDisks = Set.of();
 
   @Option(
+      names = "--replica",
+      paramLabel = "PARTITION",
+      description =
+          "Only replace the running broker's damaged copy of this partition, such as orders-2, by"
+              + " one from a replica that is in sync.")
+  private @Nullable String replica;
+
+  @Option(
       names = "--dry-run",
       description = "Show the plan and change nothing. Exit code 2 if something would change.")
   private boolean dryRun;
@@ -83,7 +91,7 @@ public final class RebuildCommand implements Callable<Integer> {
   @Option(
       names = "--yes",
       description =
-          "Do not ask if the host gets edits that the others do not have yet. Scripts without a terminal are not asked.")
+          "Do not ask if the host gets edits that the others do not have yet, or loses a replica. Scripts without a terminal are not asked.")
   private boolean yes;
 
   @Override
@@ -98,6 +106,13 @@ public final class RebuildCommand implements Callable<Integer> {
     }
     UserConsent consent =
         TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
+    if (replica != null) {
+      return fingerprint == null && lose.isEmpty() && ignoredDisks.isEmpty()
+          ? commandExecution.run(new ReplicaOperation(host, replica, dryRun, consent))
+          : commandExecution.refuse(
+              "--replica does not go with --host-key, --lose or --ignore-disk",
+              "Rebuild the host first, without --replica.");
+    }
     return commandExecution.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(

@@ -7,7 +7,6 @@ import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
-import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -33,8 +32,8 @@ final class ServiceReports {
       RunContext context,
       PlanContext planContext,
       ServiceStates services,
+      CompletableFuture<Map<String, List<Finding>>> members,
       Predicate<String> canBeAsked) {
-    var members = context.executor().start(() -> new MemberHealth(context, planContext).findings());
     LiveCheckRunner runner = new LiveCheckRunner(context);
     Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
     List<CompletableFuture<List<StatusLine>>> uses = new ArrayList<>();

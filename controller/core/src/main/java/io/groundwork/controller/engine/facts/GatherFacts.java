@@ -127,7 +127,7 @@ final class GatherFacts {
         () -> new HostResult(host.name(), facts(host, session)));
   }
 
-  private Facts facts(Host host, Session session) {
+  Facts facts(Host host, Session session) {
     List<String> paths =
         new ArrayList<>(
             List.of(

@@ -89,16 +89,13 @@ final class Diagnostics {
     }
     String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
     return cause(host, diagnosisRequest, seen, symptoms)
-        .map(
-            c ->
-                new Reason(
-                    host,
-                    symptoms.state(),
-                    c.name(),
-                    c.meaning(),
-                    c.next().replace("--limit HOST", "--limit " + host),
-                    c.line()))
+        .map(cause -> reason(host, symptoms, cause))
         .orElseGet(() -> unknown(host, symptoms));
+  }
+
+  private static Reason reason(String host, Symptoms symptoms, RecognizedCause cause) {
+    String next = cause.next().replace("--limit HOST", "--limit " + host);
+    return new Reason(host, symptoms.state(), cause.name(), cause.meaning(), next, cause.line());
   }
 
   private Optional<RecognizedCause> cause(
@@ -161,12 +158,13 @@ final class Diagnostics {
         .orElse("");
   }
 
-  /** Checks whether the log of a service shows a known cause. */
-  boolean hasKnownCause(Gate.Suspect service) {
+  /** Returns the known cause that the log of a service shows, and reports no symptoms. */
+  Optional<Reason> knownCause(Gate.Suspect service) {
     DiagnosisRequest request = requests.of(service);
-    return cause(service.host(), request, "", symptoms(service.host(), request))
+    Symptoms symptoms = symptoms(service.host(), request);
+    return cause(service.host(), request, "", symptoms)
         .filter(cause -> !cause.name().isEmpty())
-        .isPresent();
+        .map(cause -> reason(service.host(), symptoms, cause));
   }
 
   /** Describes a failure for which the log has no error. */

@@ -58,6 +58,7 @@ public record RunningProcess(
           "zookeeper.connect=",
           "log.retention.",
           "log.cleanup.policy",
+          "log.cleaner.",
           AUTHORIZER + "=",
           ROLES,
           MIGRATION,
