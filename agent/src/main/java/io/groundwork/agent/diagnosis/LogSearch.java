@@ -39,6 +39,7 @@ public final class LogSearch {
           "^(\\d{4}-\\d\\d-\\d\\d)[ T](\\d\\d:\\d\\d:\\d\\d),\\d{3} ", Pattern.MULTILINE);
   private static final Pattern START =
       Pattern.compile("kafka:type=kafka.Log4jController", Pattern.LITERAL);
+  private static final String KAFKA = "org.apache.kafka.common.";
   private static final String CAUSE = "Caused by: ";
 
   private final List<Pattern> texts;
@@ -139,7 +140,10 @@ public final class LogSearch {
         lines.stream()
             .filter(line -> line.startsWith(CAUSE))
             .map(line -> line.substring(CAUSE.length()))
-            .reduce(lines.size() > 1 ? lines.get(1) : "", (outer, inner) -> inner);
+            .reduce(
+                lines.size() > 1 ? lines.get(1) : "",
+                (outer, inner) ->
+                    outer.startsWith(KAFKA) && !inner.startsWith(KAFKA) ? outer : inner);
     return new Entry(age.toSeconds(), cut(lines.get(0).substring(TIME_LENGTH)), cut(exception));
   }
 

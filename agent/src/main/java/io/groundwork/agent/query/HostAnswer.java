@@ -161,7 +161,8 @@ public sealed interface HostAnswer extends Answer {
      * One entry.
      *
      * @param message its first line, without the time
-     * @param exception the innermost exception below it; empty if it has none
+     * @param exception the innermost exception below it, but Kafka's before that of the JDK; empty
+     *     if it has none
      */
     public record Entry(long ageSeconds, String message, String exception) {}
   }

@@ -75,4 +75,12 @@ class LogSearchTest {
 
     assertThat(search(1)).isEmpty();
   }
+
+  @Test
+  void kafkasExceptionSaysMoreThanItsCause() throws IOException {
+    String invalid = "org.apache.kafka.common.InvalidRecordException: x";
+    write("server.log", "WARN gave up\nOuter\nCaused by: " + invalid + "\nCaused by: Underflow");
+
+    assertThat(search(1)).extracting(Entry::exception).containsExactly(invalid);
+  }
 }

@@ -172,7 +172,7 @@ class HealthIT {
     try (ClusterReplicas cluster = new ClusterReplicas(lab)) {
       create(cluster, "orders", 0, 1, 2);
       cluster.append("orders", 30);
-      damage("node1", "orders-0");
+      damage("node1", "orders-0", 200);
       lab.asRoot("node2", "systemctl stop kafka; mv /var/lib/kafka /root/dead");
 
       String[] why = {
@@ -222,16 +222,17 @@ class HealthIT {
       create(cluster, "keys", 0, 1, 2);
       cluster.set(ClusterReplicas.topic("keys"), "segment.bytes", "1048576");
       cluster.append("keys", 250);
-      damage("node2", "keys-0");
+      // The cleaner checks no checksum, so this hits the length of the first record.
+      damage("node2", "keys-0", 61);
       cluster.set(ClusterReplicas.topic("keys"), "cleanup.policy", "compact");
     }
+    lab.asRoot(
+        "node2", FaultScenario.waitUntil("grep -q 'as uncleanable' /var/log/kafka/server.log"));
     lab.asRoot(
         "node2",
         "systemctl disable kafka; sed -i /LogCleaner/d /etc/kafka/metrics.yaml /var/lib/groundwork/started/kafka.service/etc/kafka/metrics.yaml; echo "
             + BROKER
             + " > /root/pid");
-    lab.asRoot(
-        "node2", FaultScenario.waitUntil("grep -q 'as uncleanable' /var/log/kafka/server.log"));
     assertThat(metrics(7071)).doesNotContain("kafka_uncleanable");
     assertThat(lab.asRoot("node2", "cat /proc/" + BROKER + "/task/*/comm 2>&1 || true"))
         .contains("kafka-log-clean", "kafka-scheduler");
@@ -262,12 +263,13 @@ class HealthIT {
             .all());
   }
 
-  private void damage(String node, String partition) {
+  private void damage(String node, String partition, int position) {
     lab.asRoot(
         node,
         "printf XXXX | dd of=/var/lib/kafka/"
             + partition
-            + "/00000000000000000000.log bs=1 seek=200 conv=notrunc");
+            + "/00000000000000000000.log bs=1 conv=notrunc seek="
+            + position);
   }
 
   private String metrics(int port) {

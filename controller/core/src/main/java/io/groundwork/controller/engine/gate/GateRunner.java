@@ -199,8 +199,7 @@ public final class GateRunner {
       context.cancellation().throwIfCancelled();
       GateTimeout timeout = context.scope().isDryRun() ? GateTimeout.ONCE : timeouts.apply(gate);
       return gate instanceof TrialGate trial
-          ? gatePoller.await(
-              gate, timeout, () -> trial.attempt(context.sessionPool()), listener)
+          ? gatePoller.await(gate, timeout, () -> trial.attempt(context.sessionPool()), listener)
           : gatePoller.await(gate, timeout, listener);
     } catch (InterruptedException e) {
       String full = wait.fullDisk();
