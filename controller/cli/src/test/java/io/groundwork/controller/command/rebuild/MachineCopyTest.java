@@ -225,6 +225,29 @@ class MachineCopyTest {
   }
 
   @Test
+  void zooKeepersTransactionLogGoesWithItsMyid() {
+    List<String> directories = List.of("/zk/data", "/zk/log");
+    Map<String, List<String>> marks =
+        Map.of("zookeeper.id", List.of("2"), "zookeeper.directories", directories);
+    String record =
+        new ClusterRecord(cluster.inventory().cluster(), "10.77.0.12", marks).file().content();
+    cluster.facts("node2").file(ClusterRecord.EVIDENCE, record);
+    FactsBuilder clone = addCloneOfNode2().file(ClusterRecord.EVIDENCE, record);
+    String onDisk =
+        new DirectoryState(new FileSystemId("/zk", "xfs", null), Content.FILLED, 2).text();
+    directories.forEach(
+        path -> clone.directory(path, "version-2").file(DataEvidence.directory(path), onDisk));
+
+    clone.file("/zk/data/myid", "2\n");
+    assertThat(rebuildNode4(false)).contains(NO_RECORD);
+    assertThat(questions.get(0)).contains("/zk/data.copy-of-node2, /zk/log.copy-of-node2");
+
+    clone.file("/zk/data/myid", "4\n");
+    assertThat(rebuildNode4(false)).contains(NO_RECORD);
+    assertThat(questions.get(1)).doesNotContain(".copy-of-");
+  }
+
+  @Test
   void aSecondCloneDoesNotKeepTheFirstFromBeingCleared() {
     addCloneOfNode2();
     giveFiles("node3", 1);
