@@ -183,9 +183,11 @@ class PackagesIT {
     assertThat(lab.asRoot("node1", "ls /etc/apt/sources.list.d")).doesNotContain("other");
     assertThat(lab.asRoot("node2", "ls /etc/yum.repos.d")).doesNotContain("other");
 
-    lab.asRoot("node2", "! rpm -q chrony || rpm -e chrony");
-    inventory.set("/hosts/node2/baseline/time", "chrony");
-    CommandOutput refused = run("install", inventory, "baseline", "--limit", "node2");
+    inventory
+        .set("/components/nfs", "{exports: [{path: /srv/share, clients: {10.99.0.1: [ro]}}]}")
+        .set("/hosts/node2/roles", "[nfs]")
+        .set("/hosts/node2/accept", "[nfs-server]");
+    CommandOutput refused = run("install", inventory, "baseline,nfs", "--limit", "node2");
     assertThat(refused.expectExit(3).events("finding"))
         .anyMatch(finding -> finding.path("seen").asText().contains("Bad GPG signature"));
     assertThat(refused.events("resource"))
