@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     epoch
  * @param former the members of clusters that are taken over from another installation, or have been
  * @param unreadable requested paths that {@code files} lacks although they may exist, sorted. Only
- *     runs that show or stop services get facts with any
+ *     repairs, and runs that show or stop services, get facts with any
  */
 public record Facts(
     String hostname,

@@ -24,6 +24,7 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     DISK_REPAIRED("Once the disk has room and can be written, "),
     NEW_HOST("If the host is new, "),
     CLUSTER_GIVEN_UP("To start again without any data, "),
+    DISK_REPAIRABLE("If the disk or the mount can be repaired, "),
     DISK_DEAD("If the disk is dead, "),
     DATA_ELSEWHERE("If the data is in another place, "),
     DATA_COPIED("If you have copied the data there, "),

@@ -5,6 +5,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.report.Runbook;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown if a host cannot be connected, or its connection is lost. */
@@ -93,9 +94,9 @@ public class SessionException extends FailureException {
       this.path = path;
     }
 
-    /** Checks whether it is the disk of this directory that returns errors. */
-    public boolean isDead(String directory) {
-      return path != null && path.cause() == UnreadablePath.Cause.DEAD && path.isIn(directory);
+    /** Returns the path that cannot be read; empty if the failure is not that of one path. */
+    public Optional<UnreadablePath> path() {
+      return Optional.ofNullable(path);
     }
   }
 

@@ -62,7 +62,14 @@ final class ScriptedOperator extends AdviceFollower {
                         || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
-    System.out.println(command + ": exit " + output.exit() + "\n" + problems);
+    System.out.println(
+        command
+            + ": exit "
+            + output.exit()
+            + " after "
+            + output.millis() / 1000
+            + " s\n"
+            + problems);
     return new Ending(
         command,
         output.exit(),

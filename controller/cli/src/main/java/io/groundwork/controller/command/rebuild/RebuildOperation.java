@@ -5,6 +5,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.baseline.Baseline;
 import io.groundwork.controller.engine.ClusterMembers;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -12,6 +13,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -179,7 +181,13 @@ public final class RebuildOperation implements Operation {
 
   private Map<String, Facts> own(RunContext context, Inventory all) {
     PlanContext reached = connect(context, all.filter(host -> host.name().equals(name)));
-    if (reached.facts().isEmpty()) {
+    Set<String> unreadable = new UnreadableParts(context, reached).on(name);
+    // A machine without its members, disks or firewall would not be back in its cluster.
+    if (reached.facts().isEmpty()
+        || unreadable.contains(Baseline.NAME)
+        || unreadable.stream()
+            .map(context.runInputs().components()::get)
+            .anyMatch(ClusteredComponent.class::isInstance)) {
       throw new RunAbortedException(name + " cannot be reached");
     }
     return reached.facts();
@@ -187,7 +195,7 @@ public final class RebuildOperation implements Operation {
 
   private PlanContext connect(RunContext context, Inventory hosts) {
     return new Preflight(context.withInventory(hosts))
-        .connectPart(options.dryRun() ? Access.VERIFY : Access.CHANGE);
+        .connectPart(options.dryRun() ? Access.REPAIR_PREVIEW : Access.REPAIR);
   }
 
   /** Returns how each cluster of the host can recover it. */

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,9 @@ final class GatherFacts {
 
   /** Reported once the other hosts have shown whether these are installed. */
   private final Map<String, SessionException> failures = new ConcurrentHashMap<>();
+
+  /** The paths that an earlier reading could not read either, by host. */
+  private final Map<String, List<String>> known = new ConcurrentHashMap<>();
 
   private record HostResult(String host, @Nullable Facts facts) {}
 
@@ -95,8 +99,13 @@ final class GatherFacts {
       new AbsenceReport(context, new PlanContext(runInputs.inventory(), facts, Map.of()))
           .report(failures);
     }
-    return new PlanContext(
-        runInputs.inventory(), facts, Map.of(), new TreeSet<>(failures.keySet()));
+    Set<String> unreachable = new TreeSet<>(failures.keySet());
+    // A host stays in a repair although a path cannot be read.
+    unreachable.removeAll(facts.keySet());
+    failures.keySet().stream()
+        .filter(facts::containsKey)
+        .forEach(context.hostOutcomes()::markDamaged);
+    return new PlanContext(runInputs.inventory(), facts, Map.of(), unreachable);
   }
 
   /** Gathers the facts of hosts again over their open connections. */
@@ -106,6 +115,8 @@ final class GatherFacts {
     for (String name : planContext.facts().keySet()) {
       Host host = Objects.requireNonNull(planContext.inventory().hosts().get(name));
       Session session = context.sessionPool().session(name);
+      known.put(
+          name, planContext.facts(host).unreadable().stream().map(UnreadablePath::path).toList());
       arrivals.add(
           executor.start(() -> executor.runWithHostLimit(() -> gatherFacts(host, session))));
     }
@@ -168,11 +179,20 @@ final class GatherFacts {
 
   private Facts read(Session session, List<String> paths) {
     Facts facts = session.gatherReadableFacts(paths);
+    String host = session.host();
     for (UnreadablePath each : facts.unreadable()) {
+      boolean isTolerated =
+          access.toleratesFailedDisks()
+              || access.isRepair()
+              || known.getOrDefault(host, List.of()).contains(each.path());
       // Without its records, it is unknown whose machine this is, and what runs there.
-      if (!access.toleratesFailedDisks() || each.isIn(AgentDirectory.PATH)) {
-        throw new SessionException.DiskException(session.host(), each);
+      if (!isTolerated || each.isIn(AgentDirectory.PATH)) {
+        throw new SessionException.DiskException(host, each);
       }
+    }
+    if (access.isRepair() && !facts.unreadable().isEmpty()) {
+
+      failures.put(host, new SessionException.DiskException(host, facts.unreadable().get(0)));
     }
     return facts;
   }

@@ -65,7 +65,8 @@ record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data) {
       var shared = led.stream().filter(each -> each.replicas().contains(other.id())).toList();
       if (!own.contains(other.id())
           && !shared.isEmpty()
-          && !other.process().facts().equals(Facts.NONE)) {
+          && !other.process().facts().equals(Facts.NONE)
+          && other.settings().logDirs().stream().noneMatch(other.process().facts()::isUnreadable)) {
         read(other.host(), shared, nodeQueries)
             .orElse(Map.of())
             .forEach(

@@ -156,7 +156,8 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
             .filter(
                 host ->
                     run.changeableHosts().contains(host.name())
-                        && run.selectedComponents().contains(quorum))
+                        && run.selectedComponents().contains(quorum)
+                        && !hosts.isAway(host, quorum))
             .filter(
                 host ->
                     ServiceStartRecord.of(hosts.facts(host), unit) != null
