@@ -17,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "rebuild",
     description = {
-      "Brings a reinstalled, cloned or damaged machine back into its cluster.",
+      "Brings a reinstalled, cloned or damaged machine back.",
       "",
       "The host keeps its old ids, and its data if the disk survived. rebuild first checks that"
           + " the cluster can do without the host. It accepts the new host key only if you give"
