@@ -27,8 +27,8 @@ settings:
     [node-exporter.*, playbook.*]
 commands:
   The checks run them:
-    [verify, status, client]
+    [verify, client]
   They change no host:
-    [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
+    [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, schema, completion, manual]
   They create labs:
     [lab, demo]

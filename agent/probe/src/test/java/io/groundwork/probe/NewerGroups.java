@@ -36,9 +36,7 @@ final class NewerGroups {
   private NewerGroups() {}
 
   static Object startOffsets(
-      Collection<?> names,
-      Map<String, Supplier<Map<TopicPartition, Long>>> groups,
-      Optional<Long> lag) {
+      Collection<?> names, Map<String, Supplier<Map<TopicPartition, Long>>> groups) {
     Map<CoordinatorKey, KafkaFuture<?>> answers = new HashMap<>();
     for (Object name : names) {
       Map<TopicPartition, SharePartitionOffsetInfo> offsets = new HashMap<>();
@@ -51,7 +49,8 @@ final class NewerGroups {
                       partition,
                       offset < 0
                           ? null
-                          : new SharePartitionOffsetInfo(offset, Optional.empty(), lag)));
+                          : new SharePartitionOffsetInfo(
+                              offset, Optional.empty(), Optional.empty())));
       answers.put(CoordinatorKey.byGroupId((String) name), FakeAdmin.done(offsets));
     }
     return FakeAdmin.create(ListShareGroupOffsetsResult.class, answers);

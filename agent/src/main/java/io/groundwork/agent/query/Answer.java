@@ -31,7 +31,6 @@ public sealed interface Answer
         NfsMountStates,
         PortResults,
         ProcessHealth,
-        DamagedFiles,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

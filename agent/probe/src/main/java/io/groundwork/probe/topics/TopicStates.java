@@ -1,7 +1,5 @@
 package io.groundwork.probe.topics;
 
-import io.groundwork.agent.query.ClusterAnswer;
-import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
@@ -63,21 +61,6 @@ public final class TopicStates {
     }
     return new TopicAnswer.Topics(
         List.copyOf(KafkaLayouts.brokers(admin, deadline)), states, List.copyOf(others));
-  }
-
-  public ClusterAnswer.TopicValues values(KafkaQuery.TopicValues query)
-      throws UnansweredException, InterruptedException {
-    Map<String, String> values = new TreeMap<>();
-    new AdminPages(admin, deadline)
-        .topicSettings(
-            query.topics(),
-            (topic, settings) -> {
-              ConfigEntry entry = settings.get(query.setting());
-              if (entry != null && entry.value() != null) {
-                values.put(topic, entry.value());
-              }
-            });
-    return new ClusterAnswer.TopicValues(values);
   }
 
   /** A move ends when its new replicas are in sync, so there is none while all replicas are. */

@@ -20,11 +20,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "check",
-    description = {
-      "Checks whether the machines meet the requirements.",
-      "",
-      "It changes none of their settings."
-    },
+    description = "Checks whether the machines meet the requirements, without changing them.",
     footer = {
       "",
       "Examples:",

@@ -72,7 +72,6 @@ public final class CommandLineFactory {
     CommandLine line = new CommandLine(new GlobalOptions());
     needed(args).forEach(name -> line.addSubcommand(name, make(name)));
     InheritedOptions.apply(line);
-    CommandList.install(line);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);
@@ -145,7 +144,6 @@ public final class CommandLineFactory {
       case "history" -> new HistoryCommand();
       case "init" -> new InitCommand();
       case "adopt" -> new AdoptCommand();
-      case "explain" -> new ExplainCommand();
       case "schema" -> new SchemaCommand();
       case "completion" -> new CompletionCommand();
       case "manual" -> new ManualCommand();
@@ -226,7 +224,6 @@ public final class CommandLineFactory {
                     "-v",
                     "--ask-sudo-password",
                     "--help")),
-            Map.entry("explain", Set.of("--output", "--no-color", "--help")),
             Map.entry("schema", Set.of("--help")),
             Map.entry("completion", Set.of("--help")),
             Map.entry("manual", Set.of("--help")),

@@ -35,9 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restart",
     description = {
-      "Restarts the services, one member at a time.",
-      "",
-      "These are Kafka, its controllers, ZooKeeper and Connect.",
+      "Restarts Kafka, its controllers, ZooKeeper and Connect, one member at a time.",
       "",
       "Restarts a member only while the others keep the cluster available, and the leader or"
           + " active controller last. Starts stopped services first. Changes no files."

@@ -79,7 +79,6 @@ class ReviewPairsTest {
           "history",
           "init",
           "adopt",
-          "explain",
           "schema",
           "completion",
           "manual",

@@ -3,7 +3,6 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.data.DataHold;
-import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,7 +59,6 @@ public final class HostRequirements {
     }
     if (kind == DataDirectory.Kind.MEMBER) {
       evidencePaths.addAll(new DataHold(unit).paths());
-      evidencePaths.add(new FormerDirectories(unit).file());
     }
     return this;
   }

@@ -102,12 +102,7 @@ final class SharedAdvice {
   }
 
   private static void put(Map<String, String> seen, @Nullable String host, String text) {
-    // A run may check the same gate in several phases.
-    seen.merge(
-        String.valueOf(host),
-        text,
-        (one, other) ->
-            (", " + one + ", ").contains(", " + other + ", ") ? one : one + ", " + other);
+    seen.merge(String.valueOf(host), text, (one, other) -> one + ", " + other);
   }
 
   /**

@@ -19,7 +19,6 @@ final class ScriptedCluster implements ExploredCluster {
   final Set<String> hosts = new HashSet<>(Set.of("node1 process kafka = first"));
   Consumer<Step> effect = step -> {};
   Runnable dataCheck = () -> {};
-  Runnable newClient = () -> {};
 
   private final Map<String, Deque<RunResult>> answers = new HashMap<>();
 
@@ -65,11 +64,6 @@ final class ScriptedCluster implements ExploredCluster {
   @Override
   public void checkData() {
     dataCheck.run();
-  }
-
-  @Override
-  public void useEveryPartition() {
-    newClient.run();
   }
 
   @Override

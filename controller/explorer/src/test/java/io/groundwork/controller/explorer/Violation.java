@@ -16,7 +16,6 @@ final class Violation extends RuntimeException {
     ACCESS,
     CREDENTIALS,
     CONVERGENCE,
-    HEALTH,
     REFUSAL,
     RESTARTS,
     ADVICE,

@@ -24,7 +24,6 @@ final class ScriptedOperator extends AdviceFollower {
   private final HostsYaml inventory;
   private final Set<Premise> known;
   private final Map<HostTask, String> scripts = new EnumMap<>(HostTask.class);
-  private Duration limit = Duration.ofMinutes(8);
 
   ScriptedOperator(Lab lab, HostsYaml inventory, Premise... known) {
     this.lab = lab;
@@ -37,17 +36,11 @@ final class ScriptedOperator extends AdviceFollower {
     return this;
   }
 
-  /** Fails if a command takes longer. */
-  ScriptedOperator within(Duration most) {
-    limit = most;
-    return this;
-  }
-
   /** Runs one command with JSON output. */
   CommandOutput once(String... command) {
     Stream<String> options = Stream.of("-i", inventory.write().toString(), "--output", "json");
     return Groundwork.start(Stream.concat(Stream.of(command), options).toArray(String[]::new))
-        .await(limit);
+        .await(Duration.ofMinutes(8));
   }
 
   @Override
@@ -62,14 +55,7 @@ final class ScriptedOperator extends AdviceFollower {
                         || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
-    System.out.println(
-        command
-            + ": exit "
-            + output.exit()
-            + " after "
-            + output.millis() / 1000
-            + " s\n"
-            + problems);
+    System.out.println(command + ": exit " + output.exit() + "\n" + problems);
     return new Ending(
         command,
         output.exit(),
@@ -88,11 +74,9 @@ final class ScriptedOperator extends AdviceFollower {
   protected void carryOut(AdviceStep.OnHost step) {
     lab.asRoot(
         step.host(),
-        switch (step.task()) {
-          case STOP_UNIT -> "systemctl stop " + step.subject();
-          case RUN_AS_ROOT -> step.subject();
-          default -> Objects.requireNonNull(scripts.get(step.task()), this::journal);
-        });
+        step.task() == HostTask.STOP_UNIT
+            ? "systemctl stop " + step.subject()
+            : Objects.requireNonNull(scripts.get(step.task()), this::journal));
   }
 
   @Override

@@ -12,9 +12,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
-import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -69,12 +67,7 @@ record HostGoneCheck(
         silent(),
         done,
         "If the machine is running, remove it without --gone, or power it off first.");
-    try {
-      pass(parting(), done, "Fix this, then run the command again.");
-    } catch (RunAbortedException e) {
-      context.report(new StoppedMembers(context, planContext).damageBesides(host.name()));
-      throw e;
-    }
+    pass(parting(), done, "Fix this, then run the command again.");
   }
 
   private void pass(List<Gate> gates, String done, String next) {

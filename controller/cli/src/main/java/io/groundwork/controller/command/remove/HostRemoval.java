@@ -5,7 +5,6 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
@@ -142,7 +141,8 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   RunContext others(RunContext context) {
     Set<String> change = new HashSet<>(context.scope().changeableHosts());
     change.retainAll(remaining.hosts().keySet());
-    RunScope scope = context.scope().withHosts(change);
+    RunScope scope =
+        new RunScope(change, context.scope().selectedComponents(), context.scope().forks());
     return new RunContext(
         context.runInputs().withInventory(remaining),
         scope,
@@ -156,15 +156,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   PlanContext remaining(PlanContext planContext) {
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
     facts.keySet().retainAll(remaining.hosts().keySet());
-    PlanContext rest =
-        new PlanContext(remaining, facts, planContext.archives(), planContext.unreachable());
-    Set<ClusterMember> away = new HashSet<>(planContext.leftDown());
-    away.removeIf(
-        each ->
-            each.host().equals(name())
-                && (!componentsToRemove.stays()
-                    || componentsToRemove.components().contains(each.component())));
-    return away.isEmpty() ? rest : rest.forRepair(away);
+    return new PlanContext(remaining, facts, planContext.archives());
   }
 
   /**

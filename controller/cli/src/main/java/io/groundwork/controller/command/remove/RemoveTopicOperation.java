@@ -12,7 +12,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
-import io.groundwork.controller.component.kafka.topics.FullBrokerRestarts;
 import io.groundwork.controller.component.kafka.topics.TopicRemoval;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -169,12 +168,11 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     requireUnused(context, first, first);
     watch(context);
     requireUnused(context, first, measure(reader));
-    Optional<FullBrokerRestarts> restarts = full.map(TopicOnFullDisks::planRestarts);
     if (!dryRun) {
-      review.confirm(consent, question(restarts));
+      review.confirm(consent, question(full));
       requireUnused(context, first, measure(reader));
       context.cancellation().throwIfCancelled();
-      restarts.ifPresent(each -> full.orElseThrow().free(each));
+      full.ifPresent(TopicOnFullDisks::free);
     }
     delete(context, brokers);
   }
@@ -184,17 +182,16 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     requireNoUnlistedOwner(context, full.disks().hosts(), brokers);
     new TopicRemoval(brokers, topic).comebacks(isListed(context)).forEach(context::report);
     note(context, "its brokers do not answer, so its readers and producers are unknown");
-    FullBrokerRestarts restarts = full.planRestarts();
     if (!dryRun) {
-      review.confirm(consent, question(Optional.of(restarts)));
-      full.free(restarts);
+      review.confirm(consent, question(Optional.of(full)));
+      full.free();
     }
     delete(context, brokers);
   }
 
-  private List<String> question(Optional<FullBrokerRestarts> restarts) {
+  private List<String> question(Optional<TopicOnFullDisks> full) {
     return Stream.concat(
-            restarts.map(FullBrokerRestarts::cost).stream(),
+            full.map(each -> each.disks().restarts()).stream(),
             Stream.of("The topic " + topic + " and its messages will be deleted for good."))
         .toList();
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,6 @@ public final class StoppableHosts {
   private final RunContext context;
   private final PlanContext planContext;
   private final ServiceStates services;
-  private final Function<String, List<String>> outages;
   private final List<StopVerdict> verdicts = new ArrayList<>();
 
   /**
@@ -39,16 +37,7 @@ public final class StoppableHosts {
    */
   public record StopVerdict(String component, String host, @Nullable String obstacle) {}
 
-  /**
-   * @param outages returns the hosts whose member of a component has an open port, but does not
-   *     serve
-   */
-  StoppableHosts(
-      RunContext context,
-      PlanContext planContext,
-      ServiceStates services,
-      Function<String, List<String>> outages) {
-    this.outages = outages;
+  StoppableHosts(RunContext context, PlanContext planContext, ServiceStates services) {
     this.context = context;
     this.planContext = planContext;
     this.services = services;
@@ -126,8 +115,6 @@ public final class StoppableHosts {
         return verdict.why();
       }
     }
-    // A cluster takes a while to notice a frozen member, and so do the gates.
-    List<String> out = outages.apply(component.schema().name());
-    return out.isEmpty() || out.contains(host) ? "" : "first bring back " + String.join(", ", out);
+    return "";
   }
 }

@@ -159,8 +159,7 @@ class HostCleanupTest {
   private HostCleanup hostCleanup() {
     RunInputs runInputs = new RunScenario(cluster).inputs();
     RunScope scope =
-        new RunScope(
-            runInputs.inventory().hosts().keySet(), runInputs.components().keySet(), 8, false);
+        new RunScope(runInputs.inventory().hosts().keySet(), runInputs.components().keySet(), 8);
     Cancellation cancellation = new Cancellation();
     HostOutcomes hostOutcomes = new HostOutcomes(Set.of());
     HostExecutor executor = new HostExecutor(1);

@@ -1,9 +1,6 @@
 package io.groundwork.controller.component.nodeexporter;
 
-import static io.groundwork.inventory.OnChange.Effect.RESTART;
-
 import com.google.auto.service.AutoService;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DownloadPlace;
@@ -21,7 +18,6 @@ import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.controller.component.shared.setting.PortConflict;
@@ -31,7 +27,6 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
-import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Version;
@@ -40,7 +35,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Prometheus' node_exporter, which serves the metrics of the machine. */
@@ -56,29 +50,14 @@ public final class NodeExporterComponent implements Component {
 
   /** The settings of node_exporter in the inventory. */
   public record NodeExporterSettings(
-      @Setting(doc = "node_exporter release, for example 1.12.0.", required = true)
-          @OnChange(
-              value = RESTART,
-              of = "node-exporter",
-              see = "docs/guides/monitoring.md#metrics-of-the-machines")
-          Version version,
+      @Setting(doc = "node_exporter release, for example 1.12.0.", required = true) Version version,
       @Setting(doc = "The project's tarball: a path, or a file: or https: URL.", required = true)
-          @OnChange(value = RESTART, of = "node-exporter", note = "Only if the content differs.")
           String archive,
       @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
       @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
-      @Setting(doc = "Port for Prometheus.", value = "9100")
-          @OnChange(
-              value = RESTART,
-              of = "node-exporter",
-              see = "docs/guides/monitoring.md#metrics-of-the-machines")
-          int port,
+      @Setting(doc = "Port for Prometheus.", value = "9100") int port,
       @Setting(doc = "Additional arguments, for example [--collector.systemd].", value = "[]")
-          @OnChange(
-              value = RESTART,
-              of = "node-exporter",
-              see = "docs/guides/monitoring.md#metrics-of-the-machines")
           List<String> arguments) {}
 
   @Override
@@ -118,7 +97,7 @@ public final class NodeExporterComponent implements Component {
                     host.name())
                 .downloadedOn(settings.download()))
         .ports(List.of(RequiredPort.tcp("node_exporter's port", settings.port()).fromClients()))
-        .evidence(List.of("/opt/" + NAME, ServiceStartRecord.path(NAME + ".service")));
+        .evidence(List.of("/opt/" + NAME));
   }
 
   @Override
@@ -164,9 +143,7 @@ public final class NodeExporterComponent implements Component {
     for (Host host : planContext.hostsWith(NAME)) {
       ArchiveFile archive = planContext.archive(of(host).archive());
       String version = of(host).version().toString();
-      services.put(
-          host.name(),
-          new TarballService(NAME, version, archive, unit(host, archive, planContext.facts(host))));
+      services.put(host.name(), new TarballService(NAME, version, archive, unit(host, archive)));
       gates.add(
           new MetricServed(
               NAME,
@@ -181,34 +158,11 @@ public final class NodeExporterComponent implements Component {
         : TarballService.phases(NAME, services, null, gates, List.of());
   }
 
-  /** An installed unit gets the count of crashes only with a change that restarts it anyway. */
-  private static ServiceUnit unit(Host host, ArchiveFile archive, Facts facts) {
-    ServiceUnit plain = unit(host, archive, List.of());
-    ServiceStartRecord started = ServiceStartRecord.of(facts, plain.name());
-    return started != null && started.unitFile().strip().equals(plain.unit().content().strip())
-        ? plain
-        : unit(host, archive, crashCount(host));
-  }
-
-  /** Returns the arguments that serve systemd's count of restarts. Repeating one is an error. */
-  private static List<String> crashCount(Host host) {
-    List<String> own = of(host).arguments();
-    if (of(host).version().number(0) < 1
-        || own.stream().anyMatch(each -> each.contains("collector.systemd"))) {
-      return List.of();
-    }
-    return List.of(
-        "--collector.systemd",
-        "--collector.systemd.enable-restarts-metrics",
-        "--collector.systemd.unit-include=(kafka.*|zookeeper).service");
-  }
-
-  private static ServiceUnit unit(Host host, ArchiveFile archive, List<String> added) {
+  private static ServiceUnit unit(Host host, ArchiveFile archive) {
     List<String> command = new ArrayList<>();
     command.add(TarballService.home(NAME, of(host).version()) + "/node_exporter");
     command.add("--web.listen-address=:" + of(host).port());
-    Stream.concat(added.stream(), of(host).arguments().stream())
-        .forEach(argument -> command.add(ServiceUnit.quoted(argument)));
+    of(host).arguments().forEach(argument -> command.add(ServiceUnit.quoted(argument)));
     return ServiceUnit.ofProgram(
         NAME,
         "Prometheus node_exporter",

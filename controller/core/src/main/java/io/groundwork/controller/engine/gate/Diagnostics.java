@@ -89,31 +89,28 @@ final class Diagnostics {
     }
     String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
     return cause(host, diagnosisRequest, seen, symptoms)
-        .map(cause -> reason(host, symptoms, cause))
+        .map(
+            c ->
+                new Reason(
+                    host,
+                    symptoms.state(),
+                    c.name(),
+                    c.meaning(),
+                    c.next().replace("--limit HOST", "--limit " + host),
+                    c.line()))
         .orElseGet(() -> unknown(host, symptoms));
-  }
-
-  private static Reason reason(String host, Symptoms symptoms, RecognizedCause cause) {
-    String next = cause.next().replace("--limit HOST", "--limit " + host);
-    return new Reason(host, symptoms.state(), cause.name(), cause.meaning(), next, cause.line());
   }
 
   private Optional<RecognizedCause> cause(
       String host, DiagnosisRequest request, String error, Symptoms symptoms) {
-    Optional<RecognizedCause> logged =
-        FailureCause.of(
-            error,
-            symptoms.logText(),
-            new PresentState(
-                query -> context.sessionPool().send(host, query),
-                symptoms.state(),
-                request.paths(),
-                requests.user(host, request.unit())));
-    if ((symptoms.isHealthy() && logged.isEmpty())
-        || logged.filter(FailureCause::isFullDisk).isPresent()) {
-      return logged;
-    }
-    return new DamageSearch(context).cause(host, request.unit(), logged).or(() -> logged);
+    return FailureCause.of(
+        error,
+        symptoms.logText(),
+        new PresentState(
+            query -> context.sessionPool().send(host, query),
+            symptoms.state(),
+            request.paths(),
+            requests.user(host, request.unit())));
   }
 
   /**
@@ -122,9 +119,8 @@ final class Diagnostics {
    */
   boolean failureRecurs(Gate.Suspect service) {
     return FailureCause.of("", ask(service.host(), requests.of(service)).logText())
-            .filter(RecognizedCause::isPermanent)
-            .isPresent()
-        || new DamageSearch(context).of(service.host(), service.unit()).isPresent();
+        .filter(RecognizedCause::isPermanent)
+        .isPresent();
   }
 
   /**
@@ -158,13 +154,12 @@ final class Diagnostics {
         .orElse("");
   }
 
-  /** Returns the known cause that the log of a service shows, and reports no symptoms. */
-  Optional<Reason> knownCause(Gate.Suspect service) {
+  /** Checks whether the log of a service shows a known cause. */
+  boolean hasKnownCause(Gate.Suspect service) {
     DiagnosisRequest request = requests.of(service);
-    Symptoms symptoms = symptoms(service.host(), request);
-    return cause(service.host(), request, "", symptoms)
+    return cause(service.host(), request, "", symptoms(service.host(), request))
         .filter(cause -> !cause.name().isEmpty())
-        .map(cause -> reason(service.host(), symptoms, cause));
+        .isPresent();
   }
 
   /** Describes a failure for which the log has no error. */

@@ -50,12 +50,6 @@ public final class GatePoller {
   /** The number of progress steps of all starting services. */
   private final AtomicLong startSteps = new AtomicLong();
 
-  /** Follows a wait. */
-  interface WaitListener {
-    /** Returns the same verdict, or one that ends the wait. */
-    Verdict stillClosed(Verdict verdict, Duration withoutProgress);
-  }
-
   /**
    * @param failureRecurs checks whether the cause of a service's failure will recur at every start
    */
@@ -76,31 +70,22 @@ public final class GatePoller {
    * @throws InterruptedException as soon as the thread is interrupted
    */
   public Verdict await(Gate gate, GateTimeout timeout) throws InterruptedException {
-    return await(gate, timeout, (verdict, time) -> verdict);
-  }
-
-  /** Waits for a gate, and tells the listener of each poll that finds it closed. */
-  Verdict await(Gate gate, GateTimeout timeout, WaitListener listener) throws InterruptedException {
-    return await(gate, timeout, () -> gate.check(nodeQueries), listener);
+    return await(gate, timeout, () -> gate.check(nodeQueries));
   }
 
   /** Does the same for a gate that is checked in another way. */
-  Verdict await(Gate gate, GateTimeout timeout, Supplier<Verdict> check, WaitListener listener)
+  Verdict await(Gate gate, GateTimeout timeout, Supplier<Verdict> check)
       throws InterruptedException {
     GateProgress progress = observe(gate, timeout);
     try {
-      return poll(gate, timeout, check, progress, listener);
+      return poll(gate, timeout, check, progress);
     } finally {
       release(progress);
     }
   }
 
   private Verdict poll(
-      Gate gate,
-      GateTimeout timeout,
-      Supplier<Verdict> check,
-      @Nullable GateProgress progress,
-      WaitListener listener)
+      Gate gate, GateTimeout timeout, Supplier<Verdict> check, @Nullable GateProgress progress)
       throws InterruptedException {
     long start = ticker.nanos();
     long lastProgress = start;
@@ -121,9 +106,6 @@ public final class GatePoller {
         reported = verdict.why();
         events.add(
             new Event.GateWaiting(gate.host(), gate.component(), gate.name(), verdict.why()));
-      }
-      if (verdict instanceof Verdict.NotYet) {
-        verdict = listener.stillClosed(verdict, Duration.ofNanos(now - lastProgress));
       }
       if (Thread.interrupted()) {
         throw new InterruptedException();

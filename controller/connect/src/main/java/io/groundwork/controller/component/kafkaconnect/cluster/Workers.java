@@ -37,8 +37,7 @@ public record Workers(
   }
 
   private static Optional<Workers> read(PlanContext planContext) {
-    if (planContext.hostsWith(Worker.NAME).stream()
-        .allMatch(host -> planContext.isAway(host, Worker.NAME))) {
+    if (planContext.hostsWith(Worker.NAME).isEmpty()) {
       return Optional.empty();
     }
     return Brokers.of(planContext).map(brokers -> read(planContext, brokers));

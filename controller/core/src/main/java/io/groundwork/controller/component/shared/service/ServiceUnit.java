@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.shared.service;
 
-import io.groundwork.agent.diagnosis.StartedFiles;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.HexDigest;
@@ -177,8 +176,7 @@ public record ServiceUnit(
 
   /** Returns the resource for the running service. */
   public Service service() {
-    List<String> readOnce = all().stream().filter(path -> !StartedFiles.isReloaded(path)).toList();
-    return new Service(name(), readOnce, record(), MARKER + "=" + marker);
+    return new Service(name(), all(), record(), MARKER + "=" + marker);
   }
 
   private String content() {

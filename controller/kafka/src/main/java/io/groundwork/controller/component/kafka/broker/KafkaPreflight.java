@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -26,13 +25,10 @@ import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Checks Kafka's plan against the facts of the machines. */
 public final class KafkaPreflight {
@@ -44,7 +40,7 @@ public final class KafkaPreflight {
 
   public static void check(PlanContext planContext, Findings findings) {
     Map<Integer, String> ids = new HashMap<>();
-    ClusterIds clusters = new ClusterIds(planContext);
+    ClusterIds clusters = new ClusterIds();
     MigrationState state = MigrationState.of(planContext);
     for (Host host : planContext.inventory().with(Broker.NAME)) {
       Facts facts = planContext.facts().get(host.name());
@@ -142,11 +138,14 @@ public final class KafkaPreflight {
           "no broker id in the inventory or in " + String.join(", ", BrokerId.paths(host)),
           "a broker's id must never change, so Groundwork does not generate one",
           "Set hosts." + host.name() + ".kafka.id.");
-    } else if (id.onDisk().containsValue("")) {
-      id.onDisk().entrySet().stream()
-          .filter(each -> each.getValue().isEmpty())
-          .map(each -> FileDamage.ofIdentity(host.name(), Broker.UNIT, each.getKey()))
-          .forEach(check.findings()::add);
+    } else if (known == null && id.onDisk().containsValue("")) {
+      check.error(
+          said(id),
+          "the file is damaged; Groundwork never overwrites it",
+          "Check the file on "
+              + host.name()
+              + ". If the data there is not needed, empty the directory by hand. Otherwise set"
+              + " kafka.log_dirs to another directory.");
     } else if (known == null) {
       check.error(
           said(id),
@@ -193,7 +192,10 @@ public final class KafkaPreflight {
   private static String said(BrokerId id) {
     StringBuilder said = new StringBuilder();
     id.onDisk()
-        .forEach((path, seen) -> said.append(path).append(" has id ").append(seen).append(", "));
+        .forEach(
+            (path, seen) ->
+                said.append(path)
+                    .append(seen.isEmpty() ? " has no broker id, " : " has id " + seen + ", "));
     return said + "the inventory has " + (id.configured() == null ? "none" : id.configured());
   }
 
@@ -203,53 +205,34 @@ public final class KafkaPreflight {
    */
   private static final class ClusterIds {
     private static final String KEY = "cluster.id=";
-    private final Map<String, List<String>> hostsById = new LinkedHashMap<>();
+    private @Nullable String first;
+    private String firstHost = "";
 
-    ClusterIds(PlanContext planContext) {
-      for (Host host : planContext.hostsWith(Broker.NAME)) {
-        ids(host, planContext.facts(host))
-            .values()
-            .forEach(
-                id -> hostsById.computeIfAbsent(id, key -> new ArrayList<>()).add(host.name()));
-      }
-    }
-
-    /**
-     * The id of most directories counts, so that an old directory does not put the blame on others.
-     */
     void check(HostCheck check, Host host, Facts facts) {
-      for (Map.Entry<String, String> file : ids(host, facts).entrySet()) {
-        var usual =
-            Collections.max(
-                hostsById.entrySet(), Comparator.comparingInt(each -> each.getValue().size()));
-        if (!usual.getKey().equals(file.getValue())) {
+      for (String path : BrokerId.paths(host)) {
+        FileFact file = facts.files().get(path);
+        String id = file == null ? "" : read(file.content());
+        if (id.isEmpty()) {
+          continue;
+        }
+        if (first == null) {
+          first = id;
+          firstHost = host.name();
+        } else if (!first.equals(id)) {
           check.error(
-              file.getKey()
+              path
                   + " belongs to cluster "
-                  + file.getValue()
+                  + id
                   + ", the data on "
-                  + usual.getValue().get(0)
+                  + firstHost
                   + " to cluster "
-                  + usual.getKey(),
+                  + first,
               "a broker cannot join a Kafka cluster with data of another cluster",
               "Check that the disks and the addresses in the inventory are right. Groundwork never"
                   + " deletes data: move unwanted data away by hand.");
           return;
         }
       }
-    }
-
-    private static Map<String, String> ids(Host host, Facts facts) {
-      Map<String, String> ids = new LinkedHashMap<>();
-      for (String path : BrokerId.paths(host)) {
-        FileFact file = facts.files().get(path);
-        String id =
-            file == null || MetaProperties.isDamaged(facts, path) ? "" : read(file.content());
-        if (!id.isEmpty()) {
-          ids.put(path, id);
-        }
-      }
-      return ids;
     }
 
     private static String read(String content) {

@@ -95,7 +95,6 @@ final class ByteBalancer {
         Partition partition = byName.get(stored.partition());
         if (partition != null
             && !stored.isArriving()
-            && PlannedMove.canChooseDirectory(stored.partition())
             && partition.brokers().contains(volume.broker())) {
           Replica replica = new Replica(index++, stored.bytes(), partition, volume);
           partition.replicas().add(replica);

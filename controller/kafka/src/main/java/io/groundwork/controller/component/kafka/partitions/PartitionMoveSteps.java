@@ -24,7 +24,6 @@ import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,17 +103,10 @@ public final class PartitionMoveSteps {
   }
 
   /**
-   * Checks whether a move can complete, which is not so if its target includes an absent broker.
+   * Checks whether a move can complete, which is not so if its target includes the missing broker.
    */
   public boolean canEnd(PartitionMove move) {
-    return Collections.disjoint(move.to(), absentIds());
-  }
-
-  /** Returns the ids of the missing broker, and of those that the run goes on without. */
-  private List<Integer> absentIds() {
-    return Stream.concat(
-            brokers.unreachable().ids().stream(), Stream.ofNullable(gone).map(Broker::id))
-        .toList();
+    return gone == null || !move.to().contains(gone.id());
   }
 
   /** Returns the racks of these brokers, by id; one without a rack counts as a rack of its own. */
@@ -138,18 +130,18 @@ public final class PartitionMoveSteps {
 
   /**
    * Returns the gates that must pass before anything is moved: all brokers are registered, all
-   * partitions are in sync, and a missing broker is no longer registered. Brokers that the run goes
-   * on without are ignored.
+   * partitions are in sync, and a missing broker is no longer registered.
    */
   public List<Gate> healthGates() {
     List<Gate> gates = new ArrayList<>();
-    brokers.reachable().forEach(broker -> gates.add(new BrokerRegistered(brokers, broker)));
+    brokers.all().forEach(broker -> gates.add(new BrokerRegistered(brokers, broker)));
     gates.add(new OneController(brokers));
-    if (gone != null) {
+    if (gone == null) {
+      gates.add(new PartitionsInSync(brokers));
+    } else {
       gates.add(new BrokersDeregistered(brokers, Set.of(gone.id())));
+      gates.add(new PartitionsInSync(brokers, new BrokerSet(List.of(gone.id()), false)));
     }
-    boolean isRepair = !brokers.unreachable().ids().isEmpty();
-    gates.add(new PartitionsInSync(brokers, new BrokerSet(absentIds(), false), isRepair));
     return gates;
   }
 

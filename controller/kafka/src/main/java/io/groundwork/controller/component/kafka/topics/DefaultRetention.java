@@ -184,8 +184,7 @@ record DefaultRetention(
         policy(state, defaults.former(), first), policy(state, defaults.wanted(), first));
   }
 
-  /** Returns the policy of a topic with this default in the files of its broker. */
-  static RetentionPolicy policy(
+  private static RetentionPolicy policy(
       TopicState state, RetentionPolicy ofBrokers, Map<String, String> changed) {
     Map<String, String> values = new HashMap<>(ofBrokers.settings());
     values.keySet().removeAll(state.own().keySet());
