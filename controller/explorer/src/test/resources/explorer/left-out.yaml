@@ -29,6 +29,6 @@ commands:
   The checks run them:
     [verify, client]
   They change no host:
-    [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, schema, completion, manual]
+    [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
   They create labs:
     [lab, demo]

@@ -6,6 +6,7 @@ package io.groundwork.inventory;
  * @param hadByteOrderMark whether it comes from a file in UTF-8 with a byte order mark. Version 1.0
  *     took the mark for a part of the text, so hosts may have another secret than this one
  */
+@ValueFormat("secret")
 public record Secret(String reveal, boolean hadByteOrderMark) {
 
   public Secret(String reveal) {

@@ -1,11 +1,14 @@
 package io.groundwork.inventory.value;
 
+import io.groundwork.inventory.ValueFormat;
+
 /**
  * A network such as 10.77.0.0/24, or a single address.
  *
  * @param text as written in the file
  * @param prefix number of leading bits that all addresses of the network share
  */
+@ValueFormat("network such as 10.0.0.0/8")
 public record Cidr(String text, int prefix) {
 
   /**

@@ -1,5 +1,6 @@
 package io.groundwork.inventory.value;
 
+import io.groundwork.inventory.ValueFormat;
 import java.util.Locale;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Locale;
  * @param bytes its size
  * @param jvm in the format of java's options -Xms and -Xmx
  */
+@ValueFormat("size such as 512m or 2g")
 public record Heap(long bytes, String jvm) {
   /** Smallest size with which a current JVM can start a service. */
   private static final long SMALLEST = 16L << 20;

@@ -1,5 +1,6 @@
 package io.groundwork.inventory.value;
 
+import io.groundwork.inventory.ValueFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.Objects;
  * Numbers are compared numerically, missing ones count as 0. A suffix after a hyphen is before the
  * version itself (3.9.1-rc1 is before 3.9.1), one after a plus or an underscore is later.
  */
+@ValueFormat("version")
 public final class Version implements Comparable<Version> {
   private static final int MOST_DIGITS = 9;
 

@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "check",
-    description = "Checks whether the machines meet the requirements, without changing them.",
+    description = {
+      "Checks whether the machines meet the requirements.",
+      "",
+      "It changes none of their settings."
+    },
     footer = {
       "",
       "Examples:",

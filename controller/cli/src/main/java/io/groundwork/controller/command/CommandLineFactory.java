@@ -72,6 +72,7 @@ public final class CommandLineFactory {
     CommandLine line = new CommandLine(new GlobalOptions());
     needed(args).forEach(name -> line.addSubcommand(name, make(name)));
     InheritedOptions.apply(line);
+    CommandList.install(line);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);
@@ -144,6 +145,7 @@ public final class CommandLineFactory {
       case "history" -> new HistoryCommand();
       case "init" -> new InitCommand();
       case "adopt" -> new AdoptCommand();
+      case "explain" -> new ExplainCommand();
       case "schema" -> new SchemaCommand();
       case "completion" -> new CompletionCommand();
       case "manual" -> new ManualCommand();
@@ -224,6 +226,7 @@ public final class CommandLineFactory {
                     "-v",
                     "--ask-sudo-password",
                     "--help")),
+            Map.entry("explain", Set.of("--output", "--no-color", "--help")),
             Map.entry("schema", Set.of("--help")),
             Map.entry("completion", Set.of("--help")),
             Map.entry("manual", Set.of("--help")),

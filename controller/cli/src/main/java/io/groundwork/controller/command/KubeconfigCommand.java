@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "kubeconfig",
     description = {
-      "Writes the administrator's kubeconfig of the Kubernetes cluster to a file.",
+      "Writes the administrator's kubeconfig of the Kubernetes cluster.",
       "",
       "With this file, kubectl may do anything in the cluster. Only you can read it."
     },

@@ -35,7 +35,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restart",
     description = {
-      "Restarts Kafka, its controllers, ZooKeeper and Connect, one member at a time.",
+      "Restarts the services, one member at a time.",
+      "",
+      "These are Kafka, its controllers, ZooKeeper and Connect.",
       "",
       "Restarts a member only while the others keep the cluster available, and the leader or"
           + " active controller last. Starts stopped services first. Changes no files."

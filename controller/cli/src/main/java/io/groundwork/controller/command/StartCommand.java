@@ -24,7 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "start",
     description = {
-      "Starts what is stopped: ZooKeeper and controllers, then brokers, then Connect.",
+      "Starts what is stopped, in the right order.",
+      "",
+      "ZooKeeper and controllers start first, then brokers, then Connect.",
       "",
       "Verifies the clusters afterwards. Changes no files. A member whose machine is away, whose data is gone or whose disk is full stays down, and the others start."
     },

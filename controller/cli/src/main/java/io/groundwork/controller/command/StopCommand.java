@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "stop",
     description = {
-      "Shuts down Connect, then Kafka, then its controllers and ZooKeeper.",
+      "Shuts down Connect, then brokers, then controllers and ZooKeeper.",
       "",
       "With --limit or --only, stops a part of the cluster, but only if the rest stays available"
           + " and does not need that part. The units stay enabled: they start again at boot, or"

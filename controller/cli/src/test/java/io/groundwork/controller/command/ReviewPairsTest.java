@@ -79,6 +79,7 @@ class ReviewPairsTest {
           "history",
           "init",
           "adopt",
+          "explain",
           "schema",
           "completion",
           "manual",

@@ -1,6 +1,9 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.inventory.OnChange;
+
 /** Who downloads an archive that has a URL: the values of the setting {@code download}. */
+@OnChange(value = OnChange.Effect.NO_RESTART, see = "docs/guides/downloads.md")
 public enum DownloadPlace {
   /** The machine that runs Groundwork, which then sends it to each host. */
   HERE,

@@ -6,6 +6,7 @@ import io.groundwork.agent.annotation.Unmasked;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -339,6 +340,22 @@ public sealed interface Event {
   /** The HTML page of a run was written. */
   @Json("report")
   record PageWritten(String run, String file) implements Event {}
+
+  /** A setting, as {@code explain} describes it. */
+  @Json("setting")
+  record SettingExplained(
+      @Unmasked String name,
+      @Unmasked String type,
+      boolean required,
+      boolean hostOnly,
+      @Json("default") @Unmasked @Nullable String defaultValue,
+      @Unmasked @Nullable String computedDefault,
+      @Unmasked String meaning,
+      OnChange.Effect effect,
+      @Unmasked List<String> restarts,
+      @Unmasked String change,
+      @Unmasked @Nullable String see)
+      implements Event {}
 
   /** The totals of the run. Always the last event. */
   @Json("summary")

@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problem.Severity;
 import java.io.IOException;
@@ -205,6 +206,18 @@ class EventJsonTest {
         new Event.RunsDiffer(
             host, t.apply("time"), t.apply("unpacking"), t.apply("1 s"), t.apply("2 s")),
         new Event.PageWritten(t.apply("20260504-120000-install-7"), t.apply("/h/run.html")),
+        new Event.SettingExplained(
+            "kafka.heap",
+            "size",
+            false,
+            false,
+            "1g",
+            "none",
+            "Heap.",
+            OnChange.Effect.RESTART,
+            List.of("kafka"),
+            "Restarts kafka.",
+            "docs/README.md"),
         new Event.Summary(
             8,
             1,

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "adopt",
     description = {
-      "Writes the inventory of a running cluster that Groundwork did not install.",
+      "Writes the inventory of a cluster that Groundwork did not install.",
       "",
       "It finds the processes of Kafka and ZooKeeper, compares their files with what the brokers"
           + " report, and names what is dangerous. It changes nothing on the machines, and"

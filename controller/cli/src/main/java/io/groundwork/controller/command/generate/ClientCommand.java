@@ -21,8 +21,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "client",
     description = {
-      "Writes what a client of Kafka needs to log in as a user. Connects to no host, but asks an"
-          + " OAuth provider where clients get tokens.",
+      "Writes what a client of Kafka needs to log in as a user.",
+      "",
+      "Connects to no host, but asks an OAuth provider where clients get tokens.",
       "",
       "  client.properties      addresses, TLS and SASL, for Kafka's tools and Java clients",
       "  librdkafka.properties  the same for kcat, and for Python, Go and .NET clients;",

@@ -21,7 +21,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "manifests",
     description = {
-      "Writes the Kubernetes manifests of the inventory to files. Connects to no host.",
+      "Writes the Kubernetes manifests of the inventory to files.",
+      "",
+      "Connects to no host.",
       "",
       "They are what 'install' applies: volumes, ZooKeeper, Kafka, its console and Pulsar."
     },

@@ -33,8 +33,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "requests",
     description = {
-      "Writes a key and a signing request for each broker, for your own certificate authority (CA)."
-          + " Connects to no host.",
+      "Writes keys and signing requests for your certificate authority.",
+      "",
+      "It writes one of each for every broker, and connects to no host.",
       "",
       "The requests have the host's name and address, and the names that its listeners advertise."
           + " Have them signed, put HOST.crt and the CA certificate, authority.crt, into"

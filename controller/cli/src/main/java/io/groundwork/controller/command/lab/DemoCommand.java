@@ -22,9 +22,11 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "demo",
-    description =
-        "Creates a lab of three hosts on this machine, installs Kafka on them, verifies"
-            + " the cluster, and shows how to explore it.")
+    description = {
+      "Creates a lab of three hosts, and installs Kafka on them.",
+      "",
+      "It verifies the cluster, and shows how to explore it."
+    })
 public final class DemoCommand implements Callable<Integer> {
   private static final String HOSTS = "3";
 

@@ -13,9 +13,11 @@ import picocli.CommandLine.Spec;
 /** {@code groundwork lab}: passes all arguments to the lab script and returns its exit code. */
 @Command(
     name = "lab",
-    description =
-        "Creates and manages a lab of hosts on this machine: up [N], down, purge,"
-            + " status, ssh NODE.")
+    description = {
+      "Creates and manages a lab of hosts on this machine.",
+      "",
+      "Its commands: up [N], down, purge, status, ssh NODE."
+    })
 public final class LabCommand implements Callable<Integer> {
   private CommandSpec spec = CommandSpec.create();
 

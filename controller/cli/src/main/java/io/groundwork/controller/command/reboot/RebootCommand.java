@@ -17,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "reboot",
     description = {
-      "Patches and reboots the machines, while their clusters keep serving.",
+      "Patches and reboots the machines, while clients keep working.",
       "",
       "For each machine: waits until its clusters can do without it, stops its services, runs your"
           + " command, reboots it, checks its disks and its clock, starts its services, and"

@@ -19,7 +19,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "remove",
     description = {
-      "Removes a host from its clusters, or deletes a topic, a connector or a mirror.",
+      "Removes a host, or deletes a topic, a connector or a mirror.",
       "",
       "With --host: moves its partitions to the other brokers, removes it from the ZooKeeper ensemble or from Kafka's"
           + " controllers, stops its units, and uninstalls what the clusters needed on it. Refuses"

@@ -1,23 +1,18 @@
 package io.groundwork.controller.command.execution;
 
-import static java.util.stream.Collectors.joining;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.inventory.schema.InventorySchema;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Reads the names and defaults of all settings from the JSON Schema. */
+/** Reads the names of all settings from the JSON Schema. */
 public final class SettingNames {
   public final Set<String> settings = new TreeSet<>();
-  final Map<String, String> defaults = new TreeMap<>();
 
   public SettingNames() throws IOException {
     JsonNode schema =
@@ -39,15 +34,7 @@ public final class SettingNames {
         .flatMap(shape -> shape.path("properties").propertyStream())
         .forEach(each -> collect(schema, each.getValue(), path + "." + each.getKey()));
     if (shapes.stream().noneMatch(shape -> shape.has("properties"))) {
-      String name = path.replaceFirst("^\\.((components|hosts|groups)\\.)?", "");
-      settings.add(name);
-      JsonNode value = node.path("default");
-      if (value.isValueNode()) {
-        defaults.put(name, value.asText());
-      } else if (!value.isEmpty()) {
-        defaults.put(
-            name, value.valueStream().map(JsonNode::asText).collect(joining(", ", "[", "]")));
-      }
+      settings.add(path.replaceFirst("^\\.((components|hosts|groups)\\.)?", ""));
     }
   }
 

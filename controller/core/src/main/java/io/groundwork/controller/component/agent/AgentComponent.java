@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.agent;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
@@ -7,6 +9,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,7 @@ public final class AgentComponent implements Component {
               doc =
                   "JDK for the agent's runtime. Needed only for hosts that can run neither"
                       + " Groundwork's own JDK nor that of the component jdk.")
+          @OnChange(value = NO_RESTART, see = "docs/reference/platforms.md#the-agents-java")
           @Nullable RuntimeJdk runtimeJdk) {
 
     /** The tarball of a JDK. */

@@ -1,6 +1,12 @@
 package io.groundwork.controller.component.baseline;
 
+import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.REFUSED;
+import static io.groundwork.inventory.OnChange.Effect.RESTART;
+
 import io.groundwork.controller.component.packages.RepositorySetting;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
@@ -14,39 +20,83 @@ public record BaselineSettings(
                 "leave: no change; open: if firewalld runs, open the ports that the roles need;"
                     + " off: stop and disable firewalld.",
             value = "leave")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Rules are added and removed; a change that locks you out is reverted.",
+            see = "docs/guides/baseline.md#open-the-firewall")
         Firewall firewall,
     @Setting(
             doc = "Addresses and networks of clients outside the cluster, for firewall: open.",
             value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Rules are added and removed; a change that locks you out is reverted.",
+            see = "docs/guides/baseline.md#open-the-firewall")
         List<Cidr> clients,
     @Setting(
             doc = "leave: no change; enforcing or permissive: set now and at every boot.",
             value = "leave")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Applied at once. Set back to leave: the machine keeps its state.",
+            see = "docs/guides/baseline.md")
         SeLinux selinux,
     @Setting(
             doc = "leave: no change; chrony: install and start chrony, and compare all clocks.",
             value = "leave")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "chrony is installed and started. Set back to leave: the machine keeps its state.",
+            see = "docs/guides/baseline.md#time-servers")
         Time time,
     @Setting(
             doc = "Time servers for time: chrony, by name or address. Default: the distribution's.",
             value = "[]")
+        @OnChange(value = RESTART, of = "chrony", see = "docs/guides/baseline.md#time-servers")
         List<String> timeServers,
     @Setting(doc = "Kernel settings by name, for example {vm.swappiness: 1}.", value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Applied at once. A removed one stays in force until you delete its file.",
+            see = "docs/reference/nodes.md#files-for-baseline")
         Map<String, String> sysctl,
     @Setting(doc = "Transparent huge pages: leave, always, madvise or never.", value = "leave")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Applied at once. Set back to leave: the machine keeps its state.",
+            see = "docs/guides/baseline.md")
         HugePages transparentHugepage,
     @Setting(
             doc = "Limits for logins by item of limits.conf, for example {nofile: 100000}.",
             value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note = "If you remove them all, they stay in force until you delete their file.",
+            see = "docs/reference/nodes.md#files-for-baseline")
         Map<String, String> limits,
-    @Setting(doc = "Data disks to mount; blank ones are formatted.", value = "[]") List<Disk> disks,
+    @Setting(doc = "Data disks to mount; blank ones are formatted.", value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note =
+                "Added, on an empty directory: a blank device is formatted, a uuid or label is only mounted. Removed: it stays mounted.",
+            see = "docs/guides/baseline.md#put-kafkas-data-on-its-own-disk")
+        List<Disk> disks,
     @Setting(doc = "Additional package repositories.", value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Applied at once.",
+            see = "docs/guides/baseline.md#install-from-your-own-mirror")
         List<RepositorySetting> repositories,
     @Setting(doc = "Proxy for archives with download: hosts, as http://[USER:PASSWORD@]HOST:PORT.")
+        @OnChange(value = NO_RESTART, see = "docs/guides/downloads.md#proxy-and-cas")
         @Nullable String proxy,
     @Setting(
             doc =
                 "First name of the host's own line in /etc/hosts, which hostname -f prints. Default: unchanged.")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Applied at once to /etc/hosts. Removed: the name stays.")
         @Nullable String canonicalName) {
 
   /** How to handle the firewall. */
@@ -85,13 +135,27 @@ public record BaselineSettings(
   /** A disk for data. It has one of device, uuid and label. */
   public record Disk(
       @Setting(doc = "Blank device to format, preferably by its stable name in /dev/disk/by-id.")
+          @OnChange(
+              value = NO_RESTART,
+              note = "The mounted disk stays, since /etc/fstab has its UUID.")
           @Nullable String device,
       @Setting(doc = "UUID of an existing file system, which is mounted and never formatted.")
+          @OnChange(
+              value = DEPENDS,
+              note = "Refused while the former disk is mounted or in /etc/fstab.",
+              see = "docs/guides/baseline.md#mount-a-disk-that-has-data")
           @Nullable String uuid,
       @Setting(doc = "Label of an existing file system, in place of its UUID.")
+          @OnChange(
+              value = DEPENDS,
+              note = "Refused while the former disk is mounted or in /etc/fstab.",
+              see = "docs/guides/baseline.md#mount-a-disk-that-has-data")
           @Nullable String label,
-      @Setting(doc = "Directory where the disk is mounted.", required = true) String mount,
-      @Setting(doc = "File system that a blank device gets.", value = "xfs") FileSystem fs) {
+      @Setting(doc = "Directory where the disk is mounted.", required = true) @OnChange(REFUSED)
+          String mount,
+      @Setting(doc = "File system that a blank device gets.", value = "xfs")
+          @OnChange(value = NO_RESTART, note = "Only a blank device is formatted.")
+          FileSystem fs) {
 
     /** Returns the name of the disk as in /etc/fstab. */
     String source() {

@@ -1,11 +1,14 @@
 package io.groundwork.controller.component.jdk;
 
+import static io.groundwork.inventory.OnChange.Effect.RESTART;
+
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Version;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,11 @@ public record HostJdk(Version version, ArchiveFile archive, String directory) {
   /** The settings of the JDK in the inventory. Its version is read from the archive. */
   record JdkSettings(
       @Setting(doc = "Tarball of the JDK: a path, or a file: or https: URL.", required = true)
+          @OnChange(
+              value = RESTART,
+              of = {"kafka-controller", "zookeeper", "kafka", "kafka-connect"},
+              note = "Only if the content differs.",
+              see = "docs/guides/inventory.md#archives-and-their-digests")
           String archive,
       @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,

@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.nodeexporter;
 
+import static io.groundwork.inventory.OnChange.Effect.RESTART;
+
 import com.google.auto.service.AutoService;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
@@ -27,6 +29,7 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Version;
@@ -50,14 +53,29 @@ public final class NodeExporterComponent implements Component {
 
   /** The settings of node_exporter in the inventory. */
   public record NodeExporterSettings(
-      @Setting(doc = "node_exporter release, for example 1.12.0.", required = true) Version version,
+      @Setting(doc = "node_exporter release, for example 1.12.0.", required = true)
+          @OnChange(
+              value = RESTART,
+              of = "node-exporter",
+              see = "docs/guides/monitoring.md#metrics-of-the-machines")
+          Version version,
       @Setting(doc = "The project's tarball: a path, or a file: or https: URL.", required = true)
+          @OnChange(value = RESTART, of = "node-exporter", note = "Only if the content differs.")
           String archive,
       @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
       @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
-      @Setting(doc = "Port for Prometheus.", value = "9100") int port,
+      @Setting(doc = "Port for Prometheus.", value = "9100")
+          @OnChange(
+              value = RESTART,
+              of = "node-exporter",
+              see = "docs/guides/monitoring.md#metrics-of-the-machines")
+          int port,
       @Setting(doc = "Additional arguments, for example [--collector.systemd].", value = "[]")
+          @OnChange(
+              value = RESTART,
+              of = "node-exporter",
+              see = "docs/guides/monitoring.md#metrics-of-the-machines")
           List<String> arguments) {}
 
   @Override

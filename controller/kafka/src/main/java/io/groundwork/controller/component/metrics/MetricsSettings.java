@@ -1,7 +1,10 @@
 package io.groundwork.controller.component.metrics;
 
+import static io.groundwork.inventory.OnChange.Effect.RESTART;
+
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +13,22 @@ public record MetricsSettings(
     @Setting(
             doc = "Prometheus' JMX agent for Kafka: jmx_prometheus_javaagent, 1.0 or later.",
             required = true)
+        @OnChange(
+            value = RESTART,
+            of = {"kafka-controller", "kafka", "kafka-connect"},
+            see = "docs/guides/monitoring.md#metrics-of-kafka-and-zookeeper")
         AgentJar jmxAgent,
-    @Setting(doc = "Port for the metrics of a broker.", value = "7071") int kafkaPort,
-    @Setting(doc = "Port for the metrics of a controller.", value = "7072") int controllerPort,
+    @Setting(doc = "Port for the metrics of a broker.", value = "7071")
+        @OnChange(value = RESTART, of = "kafka", note = "A port in use: refused.")
+        int kafkaPort,
+    @Setting(doc = "Port for the metrics of a controller.", value = "7072")
+        @OnChange(value = RESTART, of = "kafka-controller", note = "A port in use: refused.")
+        int controllerPort,
     @Setting(doc = "Port for the metrics of a worker of Kafka Connect.", value = "7073")
+        @OnChange(value = RESTART, of = "kafka-connect", note = "A port in use: refused.")
         int connectPort,
     @Setting(doc = "Port for the metrics of a ZooKeeper member.", value = "7070")
+        @OnChange(value = RESTART, of = "zookeeper", note = "A port in use: refused.")
         int zookeeperPort) {
 
   /** Returns the settings of a host that has them. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.ValueFormat;
 import io.groundwork.inventory.value.DataRate;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ public record QuotaSettings(
    *
    * @param value null for none
    */
+  @ValueFormat("rate, or none")
   public record RateLimit(@Nullable String value) {
     public static RateLimit parse(String text) {
       return new RateLimit(
@@ -48,6 +50,7 @@ public record QuotaSettings(
    *
    * @param value null for none
    */
+  @ValueFormat("number, or none")
   public record NumberLimit(@Nullable String value) {
     public static NumberLimit parse(String text) {
       if (text.equalsIgnoreCase(NONE)) {
@@ -66,6 +69,7 @@ public record QuotaSettings(
    *
    * @param value null for none
    */
+  @ValueFormat("percentage, or none")
   public record PercentLimit(@Nullable String value) {
     public static PercentLimit parse(String text) {
       return new PercentLimit(NumberLimit.parse(text.replaceFirst("(?<=\\d) ?%$", "")).value());

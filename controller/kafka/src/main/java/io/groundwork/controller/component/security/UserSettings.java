@@ -1,5 +1,8 @@
 package io.groundwork.controller.component.security;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Secret;
 import io.groundwork.inventory.Setting;
 import java.util.List;
@@ -26,12 +29,20 @@ public record UserSettings(
             doc =
                 "Password, from the environment or a file. Default: one that Groundwork computes;"
                     + " 'groundwork client' writes it.")
+        @OnChange(
+            value = NO_RESTART,
+            note = "The former password or certificate stops working.",
+            see = "docs/guides/security.md#lock-out-a-key")
         @Nullable Secret password,
     @Setting(
             doc =
                 "Raise this number to get another computed password, or another certificate. The old one stops working.",
             value = "1",
             min = 1)
+        @OnChange(
+            value = NO_RESTART,
+            note = "The former password or certificate stops working.",
+            see = "docs/guides/security.md#lock-out-a-key")
         int renewal,
     @Setting(doc = "Whether the user may do anything.", value = "false") boolean administrator,
     @Setting(
@@ -45,6 +56,10 @@ public record UserSettings(
     @Setting(doc = "Transactional ids that the user may use: [orders-*].", value = "[]")
         List<String> transactions,
     @Setting(doc = "Limits of the user on each broker: {write: 20MB/s, read: 50MB/s}.")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Changed in the running cluster. Removed: it stays as it is.",
+            see = "docs/guides/topics.md#quotas")
         @Nullable QuotaSettings quota) {
 
   /** The answer to {@code login: ldap}. */

@@ -1,8 +1,10 @@
 package io.groundwork.controller.component.kubernetes;
 
+import io.groundwork.inventory.ValueFormat;
 import io.groundwork.inventory.value.ByteSize;
 
 /** An amount of memory or disk space in the format of Kubernetes: 512Mi, 10Gi. */
+@ValueFormat("size such as 10Gi")
 public record Quantity(String text, long bytes) {
   /**
    * Parses a size in any spelling of a {@link ByteSize}.

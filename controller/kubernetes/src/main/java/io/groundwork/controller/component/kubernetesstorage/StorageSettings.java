@@ -1,6 +1,9 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
+import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
+
 import io.groundwork.controller.component.kubernetes.Quantity;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 
@@ -9,8 +12,18 @@ public record StorageSettings(
     @Setting(
             doc = "Volumes on the exports of the component nfs, one for each export.",
             value = "[]")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Added: a further volume. Removed, or another path: the former volume and its files stay, and pods keep their claims.",
+            see = "docs/guides/kubernetes-workloads.md#the-datas-lifetime")
         List<NfsVolumes> nfs,
     @Setting(doc = "Volumes on directories of the Kubernetes nodes.", value = "[]")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Added: a further volume. Removed, or another path: the former volume and its files stay, and pods keep their claims.",
+            see = "docs/guides/kubernetes-workloads.md#the-datas-lifetime")
         List<LocalVolume> local) {
 
   /** The volumes on the exports below a directory. */
@@ -19,8 +32,7 @@ public record StorageSettings(
           String storageClass,
       @Setting(doc = "Size of each volume for Kubernetes, such as 10Gi.", required = true)
           Quantity size,
-      @Setting(doc = "Only exports below this directory. Default: all.", value = "/")
-          String below) {
+      @Setting(doc = "Only exports below this directory.", value = "/") String below) {
 
     boolean contains(String path) {
       return below.equals("/") || path.equals(below) || path.startsWith(below + "/");

@@ -1,8 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.RESTART;
+
 import io.groundwork.agent.secret.PluginSecrets;
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
 import io.groundwork.inventory.value.Version;
@@ -13,30 +17,67 @@ import org.jspecify.annotations.Nullable;
 /** The settings of Kafka Connect in the inventory. */
 public record ConnectSettings(
     @Setting(doc = "Kafka release of the workers, 3.9 or later. Default: that of kafka.")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            note = "Refused if a plug-in would not load.",
+            see = "docs/guides/connect.md#add-a-plug-in")
         @Nullable Version version,
     @Setting(
             doc =
                 "Apache's binary tarball: a path, or a file: or https: URL. Default: that of kafka.")
+        @OnChange(value = RESTART, of = "kafka-connect", note = "Only if the content differs.")
         @Nullable String archive,
     @Setting(doc = "SHA-512 of the tarball, in hex.") @Nullable String sha512,
     @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
     @Setting(doc = DownloadPlace.DOC + " Default: that of kafka.") @Nullable DownloadPlace download,
-    @Setting(doc = "Port of the REST interface.", value = "8083") int port,
-    @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g") Heap heap,
+    @Setting(doc = "Port of the REST interface.", value = "8083")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            see = "docs/guides/connect.md#restarts-of-workers")
+        int port,
+    @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            see = "docs/guides/connect.md#restarts-of-workers")
+        Heap heap,
     @Setting(doc = "Additional JVM options, for example [-Xss1m].", value = "[]")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            see = "docs/guides/connect.md#restarts-of-workers")
         List<String> jvmOptions,
     @Setting(doc = "Additional lines of worker.properties, by name.", value = "{}")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            see = "docs/guides/connect.md#restarts-of-workers")
         Map<String, String> properties,
     @Setting(
             doc = "Plug-ins by name: {debezium: {archive: debezium-postgres.tar.gz, sha512: …}}.",
             value = "{}")
+        @OnChange(
+            value = RESTART,
+            of = "kafka-connect",
+            note = "Refused if a plug-in would not load, or a connector would lose its class.",
+            see = "docs/guides/connect.md#add-a-plug-in")
         Map<String, PluginArchive> plugins,
     @Setting(doc = "Connectors by name. One that is not listed stays as it is.", value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Only that connector restarts. Removed: it stays as it is.",
+            see = "docs/guides/connectors.md")
         Map<String, ConnectorSettings> connectors,
     @Setting(
             doc =
                 "Mirrors by name, which copy topics and groups from other clusters into this one.",
             value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Only the mirror's connectors restart. Removed: it stays as it is.",
+            see = "docs/guides/mirror.md")
         Map<String, MirrorSettings> mirrors)
     implements InventorySecrets.Holder {
 

@@ -1,9 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+
 import io.groundwork.agent.query.ConnectorState.Target;
 import io.groundwork.agent.secret.PluginSecrets;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.security.UserSettings.Right;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +28,19 @@ public record ConnectorSettings(
     @Setting(
             doc = "running, paused (its tasks stay and wait), or stopped (it has no tasks).",
             value = "running")
+        @OnChange(
+            value = NO_RESTART,
+            note = "The connector takes the new state.",
+            see = "docs/guides/connectors.md")
         Target state,
     @Setting(
             doc =
                 "Its ACLs in a cluster with TLS, written like a user's: {shop.*: [create, write]}.",
             value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note = "The ACLs change in the running cluster.",
+            see = "docs/guides/connectors.md#acls-of-a-connector")
         Map<String, List<Right>> topics,
     @Setting(doc = "Raise this number to give its account another password.", value = "1", min = 1)
         int renewal,

@@ -1,7 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.REFUSED;
+
 import io.groundwork.agent.topics.TopicWords;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.ValueFormat;
 import io.groundwork.inventory.value.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +19,10 @@ public record MirrorSettings(
                 "The source: {inventory: ../prod/hosts.yaml, user: mirror}, or {brokers: \"k1:9092,k2:9092\", client: client.properties}.",
             required = true,
             elsewhere = "source")
+        @OnChange(
+            value = NO_RESTART,
+            note = "The mirror's connectors restart. Another source cluster: refused.",
+            see = "docs/guides/mirror.md")
         From from,
     @Setting(
             doc =
@@ -32,11 +41,19 @@ public record MirrorSettings(
             doc =
                 "same: a copy has the name of its topic. prefixed: the name of the mirror and a dot precede it.",
             value = "same")
+        @OnChange(
+            value = REFUSED,
+            note = "Copying would begin again.",
+            see = "docs/guides/mirror.md#refusals")
         TopicNaming names,
     @Setting(
             doc =
                 "How old a message may get before it is copied. Beyond this, status and verify fail.",
             value = "1m")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Only the limit of status, verify and the alerts changes.",
+            see = "docs/guides/mirror.md#readiness-of-the-standby")
         LagLimit maxLag,
     @Setting(
             doc = "Raise this number to give its accounts in this cluster other passwords.",
@@ -65,6 +82,7 @@ public record MirrorSettings(
   }
 
   /** How far a mirror may be behind. */
+  @ValueFormat("duration")
   public record LagLimit(Duration duration) {
     private static final Duration SHORTEST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofDays(365);

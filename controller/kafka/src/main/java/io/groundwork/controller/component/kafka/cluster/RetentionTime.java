@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.topics.TopicWords;
+import io.groundwork.inventory.ValueFormat;
 import io.groundwork.inventory.value.Durations;
 import java.time.Duration;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Set;
  *
  * @param millis -1 for ever, as in Kafka
  */
+@ValueFormat("duration, or forever")
 public record RetentionTime(long millis) {
   private static final Set<String> FOREVER = Set.of("forever", "unlimited", "infinite", "-1");
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);

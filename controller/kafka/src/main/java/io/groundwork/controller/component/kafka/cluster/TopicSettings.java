@@ -1,7 +1,10 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import java.util.Locale;
@@ -20,19 +23,37 @@ public record TopicSettings(
             doc = "Number of partitions. It can only grow.",
             min = 1,
             elsewhere = {"num_partitions", "partition_count"})
+        @OnChange(
+            value = NO_RESTART,
+            note =
+                "More: added in the running cluster, which sends keys to other partitions. Fewer: refused.",
+            see = "docs/guides/topics.md#effects-of-a-change")
         @Nullable Integer partitions,
     @Setting(
             doc = "Number of brokers that have each partition.",
             min = 1,
             max = Short.MAX_VALUE,
             elsewhere = "replication_factor")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Replicas are added or dropped while clients work. Refused below min_in_sync.",
+            see = "docs/guides/disks.md#change-a-topics-number-of-replicas")
         @Nullable Integer replicas,
     @Setting(
             doc = "In-sync replicas (ISR) that producers with acks=all need: min.insync.replicas.",
             min = 1,
             elsewhere = {"min_insync_replicas", "min_isr"})
+        @OnChange(
+            value = NO_RESTART,
+            note = "A higher one is refused if a partition has a smaller ISR now.",
+            see = "docs/guides/topics.md#effects-of-a-change")
         @Nullable Integer minInSync,
     @Setting(doc = "How long messages are kept: 7d, 12h, or forever.")
+        @OnChange(
+            value = NO_RESTART,
+            note =
+                "Kafka deletes the messages that the new value no longer keeps; plan says what that costs.",
+            see = "docs/guides/topics.md#deletions-by-a-shorter-retention")
         @Nullable RetentionTime retention,
     @Setting(
             doc =
@@ -40,17 +61,31 @@ public record TopicSettings(
                     + " [compact, delete].",
             elsewhere = "cleanup_policy",
             value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note =
+                "Kafka deletes the messages that the new value no longer keeps; plan says what that costs.",
+            see = "docs/guides/topics.md#deletions-by-a-shorter-retention")
         List<Cleanup> cleanup,
     @Setting(
             doc = "Further settings of the topic, by Kafka's names.",
             elsewhere = "config",
             value = "{}")
+        @OnChange(
+            value = NO_RESTART,
+            note =
+                "Kafka deletes the messages that the new value no longer keeps; plan says what that costs.",
+            see = "docs/guides/topics.md#deletions-by-a-shorter-retention")
         Map<String, String> properties,
     @Setting(
             doc =
                 "Values whose consequences are accepted, as the plan names them: [retention/1d,"
                     + " cleanup/compact, partitions/12].",
             value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Allows the change that it names.",
+            see = "docs/guides/topics.md#effects-of-a-change")
         List<String> accept) {
 
   /** How Kafka removes messages. */

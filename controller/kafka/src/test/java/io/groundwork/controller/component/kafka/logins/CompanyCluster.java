@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Builds clusters with the logins of a company, in an installation that has the brokers' jar. */
-final class CompanyCluster implements BeforeEachCallback, AfterEachCallback {
+public final class CompanyCluster implements BeforeEachCallback, AfterEachCallback {
   static final String SECURITY = "/components/security";
   static final String LISTENERS = "/components/kafka/listeners";
   static final String ISSUER = "https://login.example.com/realms/prod";
@@ -28,7 +28,7 @@ final class CompanyCluster implements BeforeEachCallback, AfterEachCallback {
   private final Supplier<Path> folder;
   private String home;
 
-  CompanyCluster(Supplier<Path> folder) {
+  public CompanyCluster(Supplier<Path> folder) {
     this.folder = folder;
   }
 

@@ -1,6 +1,12 @@
 package io.groundwork.controller.component.kubeadm.node;
 
+import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.POD_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.REFUSED;
+
 import io.groundwork.controller.component.DownloadPlace;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import io.groundwork.inventory.value.Version;
@@ -17,33 +23,72 @@ public record KubeadmSettings(
     @Setting(
             doc = "Kubernetes version with patch version, for example 1.29.6; 1.21 or later.",
             required = true)
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "With cluster: an upgrade. A lower version, or a skipped minor version: refused. Without cluster, nodes that have joined one do not change.",
+            see = "docs/guides/kubernetes-upgrades.md")
         Version version,
     @Setting(
             doc = "Container runtime: containerd, or docker (20.10) for Kubernetes below 1.24.",
             value = "containerd")
+        @OnChange(
+            value = DEPENDS,
+            note = "Applied to machines that have not joined a cluster.",
+            see = "docs/guides/kubernetes.md")
         Runtime runtime,
     @Setting(
             doc = "Programs as files instead of packages, for machines without internet access.",
             value = "[]")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Applied to machines that have not joined a cluster. Members get kubeadm, kubelet and kubectl with their next upgrade.",
+            see = "docs/guides/kubernetes.md#install-without-internet-access")
         List<ProgramArchive> archives,
     @Setting(doc = "Source of the Kubernetes packages. Default: the node's own repositories.")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Applied to machines that have not joined a cluster. Members get it with their next upgrade.",
+            see = "docs/guides/kubernetes.md#package-sources")
         @Nullable PackageSource repository,
     @Setting(doc = "Docker's repository, which has containerd for dnf and yum. Not used with apt.")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Applied to machines that have not joined a cluster. Members get it with their next upgrade.",
+            see = "docs/guides/kubernetes.md#package-sources")
         @Nullable PackageSource dockerRepository,
     @Setting(doc = "Sandbox (pause) image. Default: the image of this Kubernetes version.")
+        @OnChange(
+            value = DEPENDS,
+            note = "Applied to machines that have not joined a cluster.",
+            see = "docs/guides/kubernetes.md")
         @Nullable String sandboxImage,
     @Setting(doc = "The cluster to create. Default: the machines are only prepared for kubeadm.")
+        @OnChange(
+            value = DEPENDS,
+            note = "Added: the cluster is created.",
+            see = "docs/guides/kubernetes.md")
         @Nullable KubernetesClusterSettings cluster,
     @Setting(doc = "Role of the node: control-plane or worker.", value = "worker", hostOnly = true)
+        @OnChange(REFUSED)
         Node node,
-    @Setting(doc = "Labels of the node in the cluster.", value = "{}") Map<String, String> labels,
+    @Setting(doc = "Labels of the node in the cluster.", value = "{}")
+        @OnChange(value = NO_RESTART, note = "Added and removed.")
+        Map<String, String> labels,
     @Setting(
             doc = "Taints of the node, as KEY=VALUE:EFFECT, which keep other pods away.",
             value = "[]")
+        @OnChange(
+            value = POD_RESTART,
+            note = "This concerns only the pods of the host's roles, which tolerate its taints.")
         List<String> taints,
     @Setting(
             doc = "Network of the pods on this node. Only without a manifest for the pod network.",
             hostOnly = true)
+        @OnChange(REFUSED)
         @Nullable Cidr pods) {
 
   /** The container runtime. */

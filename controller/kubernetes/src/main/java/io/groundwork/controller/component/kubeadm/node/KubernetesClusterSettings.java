@@ -1,6 +1,11 @@
 package io.groundwork.controller.component.kubeadm.node;
 
+import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
+import static io.groundwork.inventory.OnChange.Effect.REFUSED;
+
 import io.groundwork.controller.component.DownloadPlace;
+import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
@@ -11,22 +16,37 @@ public record KubernetesClusterSettings(
     @Setting(
             doc =
                 "Address of the API server as HOST:PORT, for example that of a load balancer."
-                    + " Default: the only control plane. Required for several.")
+                    + " Required for several control planes. Default: the only one.")
+        @OnChange(
+            value = NO_RESTART,
+            note = "A warning: only nodes that join use it.",
+            see = "docs/guides/kubernetes.md#several-control-planes")
         @Nullable String endpoint,
-    @Setting(doc = "Network of the pods.", value = "10.244.0.0/16") Cidr podNetwork,
-    @Setting(doc = "Network of the services.", value = "10.96.0.0/16") Cidr serviceNetwork,
+    @Setting(doc = "Network of the pods.", value = "10.244.0.0/16") @OnChange(REFUSED)
+        Cidr podNetwork,
+    @Setting(doc = "Network of the services.", value = "10.96.0.0/16") @OnChange(REFUSED)
+        Cidr serviceNetwork,
     @Setting(
             doc =
                 "Manifest of a pod network such as Calico, Flannel or Cilium. Default: routes"
                     + " between the nodes, for a small network without routers in between.")
+        @OnChange(
+            value = DEPENDS,
+            note = "Added or removed: refused. Another manifest: applied.",
+            see = "docs/guides/kubernetes.md#pod-network")
         @Nullable SourceFile network,
     @Setting(
             doc = "Registry for the images of Kubernetes.",
             value = KubernetesClusterSettings.REGISTRY)
+        @OnChange(value = DEPENDS, note = "It counts when the cluster is created.")
         String imageRepository,
     @Setting(
             doc = "Archives of images that are imported on every node, for nodes without registry.",
             value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Further images are imported.",
+            see = "docs/guides/kubernetes.md#install-without-internet-access")
         List<SourceFile> images) {
 
   /** The registry of the Kubernetes project. */

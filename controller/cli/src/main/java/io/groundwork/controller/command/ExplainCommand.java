@@ -1,0 +1,121 @@
+package io.groundwork.controller.command;
+
+import io.groundwork.controller.command.execution.CommandExecution;
+import io.groundwork.controller.command.execution.ComponentRegistry;
+import io.groundwork.controller.command.execution.GlobalOptions;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.Report;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.Terminal;
+import io.groundwork.inventory.reference.SettingDescription;
+import io.groundwork.inventory.reference.SettingReference;
+import io.groundwork.inventory.reference.SettingSearch;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code groundwork explain}: one entry of the reference of the settings. */
+@Command(
+    name = "explain",
+    description = {
+      "Describes a setting, and what a change of it does.",
+      "",
+      "For a component or a block, it lists the settings in it. Reads no inventory, and connects to no host."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  groundwork explain kafka.log_dirs",
+      "  groundwork explain kafka.topics",
+      "  groundwork explain hosts.node1.kafka.id --output json"
+    })
+final class ExplainCommand implements Callable<Integer> {
+  @ParentCommand private GlobalOptions options = new GlobalOptions();
+
+  @Parameters(
+      paramLabel = "SETTING",
+      arity = "0..1",
+      description = "Its keys, joined by dots. Without it, the outermost keys are listed.")
+  private @Nullable String setting;
+
+  @Override
+  public Integer call() {
+    return new CommandExecution(options, CommandKind.REPORT).runLocally(this::explain);
+  }
+
+  private void explain(Report report) {
+    SettingReference reference = new SettingReference(new ComponentRegistry().schemas());
+    String name = setting == null ? "" : resolve(setting, new SettingSearch(reference));
+    if (options.output == GlobalOptions.Output.json) {
+      reference.all().stream()
+          .filter(each -> isAll(name) || (each.name() + ".").startsWith(name + "."))
+          .forEach(each -> report.add(event(each)));
+    } else if (isAll(name)) {
+      list(name.isEmpty() ? reference.general() : List.of());
+      Terminal.sayWrapped("Components: " + String.join(", ", reference.components().keySet()));
+    } else if (reference.components().containsKey(name)) {
+      list(reference.components().get(name));
+    } else {
+      reference.all().stream()
+          .filter(each -> each.name().equals(name))
+          .forEach(ExplainCommand::describe);
+    }
+  }
+
+  private static boolean isAll(String name) {
+    return name.isEmpty() || name.equals("components");
+  }
+
+  private static String resolve(String written, SettingSearch search) {
+    String name = search.resolve(written);
+    if (name != null) {
+      return name;
+    }
+    List<String> near = search.near(written);
+    throw new InvalidInputException(
+        "'" + written + "'",
+        "there is no such setting",
+        near.isEmpty()
+            ? "Run 'groundwork explain' for a list. Kafka's own properties stand under kafka.properties."
+            : "Did you mean " + String.join(" or ", near) + "?");
+  }
+
+  private static void describe(SettingDescription setting) {
+    Terminal.say(setting.name() + (setting.field().hostOnly() ? " (only in a host's block)" : ""));
+    Terminal.sayWrapped("Type:    " + setting.type());
+    Terminal.sayWrapped("Default: " + setting.defaultText());
+    Terminal.sayWrapped("Meaning: " + setting.meaning());
+    Terminal.sayWrapped("Change:  " + setting.change());
+    if (!setting.onChange().see().isEmpty()) {
+      Terminal.say("More:    " + setting.onChange().see());
+    }
+    if (!setting.settings().isEmpty()) {
+      Terminal.say("");
+      list(setting.settings());
+    }
+  }
+
+  private static void list(List<SettingDescription> settings) {
+    settings.forEach(each -> Terminal.sayWrapped(each.name() + " · " + each.meaning()));
+  }
+
+  private static Event event(SettingDescription setting) {
+    String see = setting.onChange().see();
+    return new Event.SettingExplained(
+        setting.name(),
+        setting.type(),
+        setting.field().required(),
+        setting.field().hostOnly(),
+        setting.defaultValue(),
+        setting.computedDefault(),
+        setting.meaning(),
+        setting.onChange().value(),
+        List.of(setting.onChange().of()),
+        setting.change(),
+        see.isEmpty() ? null : see);
+  }
+}
