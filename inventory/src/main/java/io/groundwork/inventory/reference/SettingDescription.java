@@ -56,7 +56,7 @@ public record SettingDescription(
   public String change() {
     String effect =
         switch (onChange.value()) {
-          case NO_RESTART -> "No restart.";
+          case NO_RESTART -> "No service restarts.";
           case RESTART -> "Restarts " + String.join(", ", onChange.of()) + ".";
           case POD_RESTART -> "Kubernetes restarts one pod at a time, without Groundwork's gates.";
           case REFUSED -> "Refused.";
