@@ -27,8 +27,8 @@ settings:
     [node-exporter.*, playbook.*]
 commands:
   The checks run them:
-    [verify, client]
+    [verify, status, client]
   They change no host:
-    [check, status, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
+    [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
   They create labs:
     [lab, demo]

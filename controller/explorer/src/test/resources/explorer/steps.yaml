@@ -308,6 +308,17 @@
 - {name: disk is unmounted, weight: 2, fault: {type: UNMOUNT, host: <host>}, commands: [install, start, restart, rebuild --host <host>]}
 - {name: data is emptied, weight: 2, fault: {type: EMPTY, host: <host>}, commands: [install, start, rebuild --host <host>]}
 - {name: broker is stopped, fault: {type: STOP, host: <host>}, commands: [install, start, restart]}
+- {name: broker is frozen, fault: {type: FREEZE, host: <host>}, commands: [install, restart, restart --only kafka --limit <host>]}
+- {name: broker crashes, fault: {type: CRASH, host: <host>}, commands: [install, restart, rebalance]}
+- {name: file is damaged, weight: 2, fault: {type: DAMAGE, host: <host>}, commands: [install, start, rebuild --host <host>]}
+# The fault copies neither system users nor a former installation.
+- {name: host is cloned, weight: 2, when: ["!kafka-connect", "!kafka/adopted"], fault: {type: CLONE, host: <host>}, commands: [install, start, restart, rebuild --host <host>]}
+- {name: connections are rejected, fault: {type: REJECT, host: <host>}, commands: [install, restart, rebalance]}
+- {name: large packets are lost, fault: {type: MTU, host: <host>}, commands: [install, restart --limit <host>]}
+- name: share group reads
+  when: [kafka/version=<kafka-4-version>, "!kafka/features", "!kafka/metadata", kafka/topics/archive]
+  fault: {type: SHARE_GROUP, host: <host>}
+  commands: [remove --topic archive, remove --topic archive, restart]
 - {name: disk is full, fault: {type: FULL_DISK, host: <host>}, edits: [{kafka/properties/queued.max.requests: 5<number>}], commands: [install]}
 - {name: file edited by hand, fault: {type: FILE_EDIT, host: <host>}, commands: [install, restart --limit <host>]}
 - {name: topic edited by hand, fault: {type: TOPIC_EDIT, host: <host>}, commands: [install, rebalance]}

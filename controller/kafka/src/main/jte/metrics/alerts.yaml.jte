@@ -13,10 +13,18 @@ groups:
           summary: "{{ $labels.job }} on {{ $labels.host }} does not answer"
           action: "Run 'groundwork status'"
           runbook: docs/runbooks/runbook-broker.md
-      - alert: ServiceRestarted
-        # systemd restarts a crashed service before EndpointDown fires. A planned restart looks the same.
-        expr: 'changes(process_start_time_seconds{${c},job=~"kafka.*|zookeeper"}[15m]) > 0'
+      - alert: ServiceCrashed
+        # systemd restarts a crashed service before EndpointDown fires. It does not count planned restarts.
+        expr: 'increase(node_systemd_service_restart_total{${c},name=~"(kafka.*|zookeeper).service"}[15m]) > 0'
         labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} on {{ $labels.host }} has crashed, and systemd has started it again"
+          action: "Run 'groundwork status', which names the cause"
+          runbook: docs/runbooks/runbook-broker.md
+      - alert: ServiceRestarted
+        # Only for hosts without that count, where a planned restart looks the same as a crash.
+        expr: 'changes(process_start_time_seconds{${c},job=~"kafka.*|zookeeper"}[15m]) > 0 unless on (cluster, host) last_over_time(node_systemd_service_restart_total[15m])'
+        labels: {severity: info}
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.host }} has restarted"
           action: "Unless that was planned, run 'groundwork status', which names the cause of a crash"
@@ -60,6 +68,19 @@ groups:
           summary: "{{ $labels.host }} has lost {{ $value }} log directories"
           action: "Check the disk and the broker's log"
           runbook: docs/runbooks/runbook-disk.md
+      - alert: KafkaPartitionsUncleanable
+        expr: 'sum by (cluster, host) (kafka_uncleanable_partitions{${c}}) > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: "the log cleaner of {{ $labels.host }} has given up {{ $value }} partitions: they are no longer compacted"
+          action: "Run 'groundwork status', which names the partitions and the repair"
+      - alert: KafkaCleanerDead
+        expr: 'kafka_logcleaner_deadthreadcount{${c}} > 0'
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} threads of the log cleaner on {{ $labels.host }} have died: compacted topics may grow without limit"
+          action: "Read the error in the broker's log, then restart the broker"
       - alert: KafkaTransactionHangs
         expr: 'kafka_replicamanager_partitionswithlatetransactionscount{${c}} > 0'
         for: 1m

@@ -4,6 +4,8 @@
 lowercaseOutputName: true
 includeObjectNames:
   - "kafka.controller:type=KafkaController,*"
+  - "kafka.log:type=LogCleaner,name=DeadThreadCount"
+  - "kafka.log:type=LogCleanerManager,name=uncleanable-partitions-count,*"
   - "kafka.log:type=LogManager,name=OfflineLogDirectoryCount"
   - "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce"
   - "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchConsumer"
@@ -21,5 +23,8 @@ rules:
     type: COUNTER
   - pattern: 'kafka.server<type=KafkaRequestHandlerPool, name=RequestHandlerAvgIdlePercent><>OneMinuteRate'
     name: kafka_request_handlers_idle_ratio
+  - pattern: 'kafka.log<type=LogCleanerManager, name=uncleanable-partitions-count, logDirectory="?([^">]*)"?><>Value'
+    name: kafka_uncleanable_partitions
+    labels: {directory: "$1"}
   - pattern: 'kafka.(controller|log|server)<type=(\w+), name=(\w+)><>Value'
     name: kafka_$2_$3

@@ -165,6 +165,9 @@ final class KafkaHandlers {
         (q, time) ->
             new ProcessReports(admin(q.servers(), q.isController()), time).settings(q.nodes()));
     table.on(
+        KafkaQuery.TopicValues.class,
+        (q, time) -> new TopicStates(admin(q.servers(), q.isController()), time).values(q));
+    table.on(
         KafkaQuery.ClusterSettings.class,
         (q, time) -> new ClusterSettings(admin(q.brokers()), time).read());
     table.on(

@@ -83,6 +83,9 @@ public final class GeneratedKafka {
   /** The types of the groups that are not classic. */
   public final Map<String, GroupType> types = new HashMap<>();
 
+  /** What Kafka 4.2 and later count for each partition of a share group. */
+  public Optional<Long> shareLag = Optional.empty();
+
   public final Set<String> withoutCoordinator = new HashSet<>();
   public final Set<TopicPartition> withoutLeader = new HashSet<>();
 
@@ -163,7 +166,7 @@ public final class GeneratedKafka {
       case "listGroups" -> FakeAdmin.create(ListGroupsResult.class, done(groupListings()));
       case "listConsumerGroupOffsets" -> committed((Map<?, ?>) arguments[0]);
       case "listShareGroupOffsets" ->
-          NewerGroups.startOffsets(((Map<?, ?>) arguments[0]).keySet(), groups);
+          NewerGroups.startOffsets(((Map<?, ?>) arguments[0]).keySet(), groups, shareLag);
       case "describeShareGroups" -> NewerGroups.share((Collection<?>) arguments[0], members);
       case "describeStreamsGroups" -> NewerGroups.streams((Collection<?>) arguments[0], members);
       case "describeConsumerGroups" ->

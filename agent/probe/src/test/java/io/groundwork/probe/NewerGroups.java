@@ -36,7 +36,9 @@ final class NewerGroups {
   private NewerGroups() {}
 
   static Object startOffsets(
-      Collection<?> names, Map<String, Supplier<Map<TopicPartition, Long>>> groups) {
+      Collection<?> names,
+      Map<String, Supplier<Map<TopicPartition, Long>>> groups,
+      Optional<Long> lag) {
     Map<CoordinatorKey, KafkaFuture<?>> answers = new HashMap<>();
     for (Object name : names) {
       Map<TopicPartition, SharePartitionOffsetInfo> offsets = new HashMap<>();
@@ -49,8 +51,7 @@ final class NewerGroups {
                       partition,
                       offset < 0
                           ? null
-                          : new SharePartitionOffsetInfo(
-                              offset, Optional.empty(), Optional.empty())));
+                          : new SharePartitionOffsetInfo(offset, Optional.empty(), lag)));
       answers.put(CoordinatorKey.byGroupId((String) name), FakeAdmin.done(offsets));
     }
     return FakeAdmin.create(ListShareGroupOffsetsResult.class, answers);

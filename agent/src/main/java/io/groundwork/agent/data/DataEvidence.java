@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The answer to a request for facts about data directories.
  *
- * @param content the text of the record, or of a directory's state, or the incomplete replicas
+ * @param content the text of the record, or of a directory's state, or the incomplete or outdated
+ *     replicas
  * @param entries with the record: the files of its {@link DataGuard} that must be written again;
  *     with replicas: the unlisted ones
  */
@@ -17,10 +18,16 @@ public record DataEvidence(String content, List<String> entries) {
 
   private static final String DIRECTORY = "data directory ";
   private static final String REPLICAS = "stored replicas ";
+  private static final String OUTDATED = "outdated replicas ";
 
   /** Returns the request for the {@link StoredReplicas} of a log directory. */
   public static String replicas(String path) {
     return REPLICAS + path;
+  }
+
+  /** Returns the request for its replicas that are shorter than {@link OffsetsAtStop} says. */
+  public static String outdated(String path) {
+    return OUTDATED + path;
   }
 
   /** Returns the request for the state of a directory. */
@@ -31,7 +38,8 @@ public record DataEvidence(String content, List<String> entries) {
   public static boolean isRequest(String evidence) {
     return evidence.equals(RECORD)
         || evidence.startsWith(DIRECTORY)
-        || evidence.startsWith(REPLICAS);
+        || evidence.startsWith(REPLICAS)
+        || evidence.startsWith(OUTDATED);
   }
 
   /** Answers a request on the node. */
@@ -39,6 +47,11 @@ public record DataEvidence(String content, List<String> entries) {
     if (request.startsWith(REPLICAS)) {
       StoredReplicas stored = StoredReplicas.read(request.substring(REPLICAS.length()), node);
       return new DataEvidence(String.join("\n", stored.incomplete()), stored.unlisted());
+    }
+    if (request.startsWith(OUTDATED)) {
+      List<String> names =
+          OffsetsAtStop.OF_BROKER.outdated(request.substring(OUTDATED.length()), node);
+      return new DataEvidence(String.join("\n", names), List.of());
     }
     if (!request.equals(RECORD)) {
       String path = request.substring(DIRECTORY.length());

@@ -25,12 +25,34 @@ public record DataGuard(DataRecord record) {
       #!/bin/sh
       # Written by Groundwork. data-guard UNIT fails if a data directory of the unit is gone.
       # An NFS export that is gone is commented out instead, so that the others are served.
+      # data-guard --stopped kafka.service notes how far the broker's partitions reach.
+      [ "$1" != --stopped ] || { stopped=yes && shift; }
       record=${2:-/var/lib/groundwork/data}
       exports=${3:-/etc/exports.d/groundwork.exports}
       tab=$(printf '\\t')
       held=$record-held.$1
       held_in_memory=/run/groundwork-data-held.$1
+      noted=$record-offsets
       [ -f "$record" ] || exit 0
+
+      # Prints the partition, the high watermark and the directory of each replica.
+      offsets() {
+        while IFS=$tab read -r _ _ unit use _ _ _ _ _ path; do
+          [ "$unit/$use" != kafka.service/used ] || path=$path timeout -s KILL 5 \\
+            awk 'NF == 3 { print $1 "-" $2, $3, ENVIRON["path"] }' "$path/replication-offset-checkpoint"
+        done <"$record" 2>/dev/null
+      }
+      # systemd also calls this after a start that was refused.
+      if [ -n "${stopped-}" ]; then
+        [ -e "$noted" ] || { { echo format=1 && offsets; true; } >"$noted.new" && mv "$noted.new" "$noted"; }
+        exit
+      fi
+
+      # Prints a partition that reached further at the last stop. No checkpoint at all proves nothing.
+      outdated() {
+        offsets | awk -v noted="$noted" '$2 + 0 >= now[$1] { now[$1] = $2 + 0 } END {
+          while (NR && (getline <noted) > 0) if ($2 + 0 > now[$1]) { print $1; exit } }'
+      }
 
       mounted() { findmnt -n -o "$@" | tail -n 1; }
 
@@ -58,6 +80,13 @@ public record DataGuard(DataRecord record) {
         fi
       }
 
+      # Kafka would read the timestamp 0 from a time index of zeros, and delete the segment as expired.
+      # It builds the indexes again if the offset index is missing.
+      forget_zeroed_indexes() {
+        LC_ALL=C timeout 10 find "$path/" -maxdepth 2 -type f -name '*.timeindex' -size +0 ! -size 10485756c ! -path '*/__cluster_metadata-0/*' -exec grep -LZaz . {} + |
+          xargs -0 -r sh -c 'for file; do rm -f "${file%.timeindex}.index" "$file"; done' sh
+      }
+
       # The option mountpoint does the same for a disk that is not mounted, and ends with its mount.
       withhold() {
         present=$(mounted TARGET "$mount")
@@ -69,12 +98,19 @@ public record DataGuard(DataRecord record) {
       }
 
       # A recovery that fails on a full disk can be marked as a clean stop. Kafka would then read the
-      # timestamp 0 from an index that still has its initial size, and delete the segment as expired.
+      # timestamp 0 from an index that still ends with zeros, and delete the segment as expired.
       force_recovery() {
         [ -f "$path/.kafka_cleanshutdown" ] || return 0
-        open=$(timeout 5 find "$path/" -maxdepth 2 -name '*.timeindex' -size 10485756c ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' -print -quit)
-        [ -z "$open" ] || rm -f "$path/.kafka_cleanshutdown"
+        # The default size is found without reading, also on a disk that is too slow for the rest.
+        if [ -n "$(time_indexes -size 10485756c -print -quit)" ] ||
+          time_indexes -exec tail -q -c 12 {} + | od -An -v -tx1 -w12 | grep -q '^[ 0]*$'; then
+          rm -f "$path/.kafka_cleanshutdown"
+        fi
       }
+      time_indexes() {
+        timeout 5 find "$path/" -maxdepth 2 -type f -name '*.timeindex' ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' "$@"
+      }
+
       before=$([ "$1" != nfs-server.service ] || cat "$exports" 2>/dev/null)
       lines=$(printf '%s\\n' "$before" | sed 's/^# data gone: //')
       failed=0
@@ -83,6 +119,7 @@ public record DataGuard(DataRecord record) {
         disk=$(mounted TARGET "$mount")
         why=$(difference)
         [ -n "$why" ] || [ "$kind" != member ] || force_recovery
+        [ -n "$why" ] || [ "$kind" != member ] || forget_zeroed_indexes
         [ -n "$why" ] || continue
         echo "data-gone: $path $why; its data was on $mount. Mount the disk, or run groundwork plan." >&2
         if [ "$kind" = export ]; then withhold; else failed=1; fi
@@ -91,11 +128,17 @@ public record DataGuard(DataRecord record) {
           touch "$held" || touch "$held_in_memory"
         fi
       done <"$record"
+      if [ "$failed/$1" = 0/kafka.service ] && [ -n "$(outdated)" ]; then
+        echo "data-gone: $(outdated) is older than at the last stop. When all files are back, run groundwork start." >&2
+        touch "$held" || touch "$held_in_memory"
+        failed=1
+      fi
       if [ $failed = 0 ] && { [ -e "$held" ] || [ -e "$held_in_memory" ]; }; then
         echo "data-gone: the data of $1 was missing. When all files are back, run groundwork start." >&2
         failed=1
       fi
 
+      [ "$failed/$1" != 0/kafka.service ] || rm -f "$noted"
       if [ "$lines" != "$before" ]; then
         printf '%s\\n' "$lines" >"$exports.new" && mv "$exports.new" "$exports" || exit 1
         # As in the server's own unit, another export that fails does not stop the server.
@@ -132,14 +175,19 @@ public record DataGuard(DataRecord record) {
 
   /** A unit must still start after /var/lib/groundwork was deleted. */
   private String dropIn(DataDirectory directory) {
-    String command =
-        "/bin/sh -c 'test ! -f %1$s || exec /bin/sh %1$s %2$s'\n"
-            .formatted(PROGRAM, directory.unit());
+    String command = command(directory.unit());
     return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
         + afterMounts(directory.unit())
         + "[Service]\nExecStartPre="
         + command
-        + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "");
+        + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "")
+        + (directory.unit().equals(OffsetsAtStop.UNIT)
+            ? "ExecStopPost=-" + command("--stopped " + directory.unit())
+            : "");
+  }
+
+  private static String command(String arguments) {
+    return "/bin/sh -c 'test ! -f %1$s || exec /bin/sh %1$s %2$s'\n".formatted(PROGRAM, arguments);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.groundwork.agent.data;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,8 +36,13 @@ public record DataHold(String unit) {
     node.write(paths().get(0), new byte[0], 0, 0, 0600);
   }
 
+  /** Lets the unit start with the data that it has now. */
   public void release(Node node) throws IOException {
-    for (String path : paths()) {
+    List<String> files = new ArrayList<>(paths());
+    if (unit.equals(OffsetsAtStop.UNIT)) {
+      files.add(OffsetsAtStop.OF_BROKER.file());
+    }
+    for (String path : files) {
       if (node.stat(path) != null) {
         node.delete(path);
       }

@@ -2,6 +2,7 @@ package io.groundwork.agent.data;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.query.LogEnd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ public record LogSegment(String directory, long baseOffset) {
   // Positions in the header of a record batch.
   private static final int LENGTH = 8;
   private static final int AFTER_LENGTH = 12;
+  private static final int LEADER_EPOCH = 12;
   private static final int MAGIC = 16;
   private static final int LAST_OFFSET_DELTA = 23;
   private static final int MAX_TIMESTAMP = 35;
@@ -58,6 +60,34 @@ public record LogSegment(String directory, long baseOffset) {
         node.stat(file(index)) == null ? new byte[0] : node.readEnd(file(index), size));
   }
 
+  /** Returns where its last complete batch ends; the epoch is -1 if it has none. */
+  LogEnd end(NodeView node) throws IOException {
+    Batches tail = scan(lastIndexedPosition(node), Long.MAX_VALUE, node);
+    // After a crash, the index may point beyond the last batch.
+    Batches read = tail.endOffset() > baseOffset ? tail : scan(0, Long.MAX_VALUE, node);
+    return new LogEnd(read.leaderEpoch(), read.endOffset());
+  }
+
+  /** Searches the index, which is filled up with zeros while it is open. */
+  private long lastIndexedPosition(NodeView node) throws IOException {
+    PathStatus index = node.stat(file("index"));
+    long position = 0;
+    long low = 0;
+    long high = index == null ? 0 : index.size() / 8;
+    while (low < high) {
+      long middle = (low + high) / 2;
+      int entry =
+          ByteBuffer.wrap(Arrays.copyOf(node.readAt(file("index"), middle * 8, 8), 8)).getInt(4);
+      if (entry > 0) {
+        position = entry;
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return position;
+  }
+
   /** Returns the offset after its last complete batch. */
   public long endOffset(NodeView node) throws IOException {
     return scan(0, Long.MAX_VALUE, node).endOffset();
@@ -85,11 +115,12 @@ public record LogSegment(String directory, long baseOffset) {
     return entry.limit() == 12 && entry.getLong(0) == 0;
   }
 
-  private record Batches(long endOffset, long newestMillis) {}
+  private record Batches(long endOffset, int leaderEpoch, long newestMillis) {}
 
   /** Reads the complete batches from the position of one, until one has reached a time. */
   private Batches scan(long from, long untilMillis, NodeView node) throws IOException {
     long newest = -1;
+    int epoch = -1;
     long size = bytes(node);
     long end = baseOffset;
     ByteBuffer chunk = ByteBuffer.allocate(0);
@@ -109,8 +140,9 @@ public record LogSegment(String directory, long baseOffset) {
       // The formats before Kafka 0.11 begin with their last offset.
       boolean isBatch = chunk.get(at + MAGIC) >= 2;
       end = chunk.getLong(at) + (isBatch ? chunk.getInt(at + LAST_OFFSET_DELTA) : 0) + 1;
+      epoch = isBatch ? chunk.getInt(at + LEADER_EPOCH) : -1;
       newest = Math.max(newest, isBatch ? chunk.getLong(at + MAX_TIMESTAMP) : -1);
     }
-    return new Batches(end, newest);
+    return new Batches(end, epoch, newest);
   }
 }

@@ -35,7 +35,9 @@ public record ProcessHealthReader(Path root, CommandRunner commands) {
       return new ProcessHealth(
           files(proc, unit.mainPid()),
           maps(proc, unit.mainPid()),
-          unit.get("NRestarts").equals("0") ? null : crash(query.unit(), unit));
+          unit.get("NRestarts").equals("0") ? null : crash(query.unit(), unit),
+          unit.mainPid() == 0 || !List.of("disabled", "masked").contains(unit.fileState()),
+          unit.mainPid() == 0 ? List.of() : new StartedFiles(root, query.unit()).changed());
     } catch (IOException e) {
       return new Answer.Failure(String.valueOf(e.getMessage()), false);
     }

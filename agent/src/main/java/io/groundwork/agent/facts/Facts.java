@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     epoch
  * @param former the members of clusters that are taken over from another installation, or have been
  * @param unreadable requested paths that {@code files} lacks although they may exist, sorted. Only
- *     runs that show or stop services get facts with any
+ *     repairs, and runs that show or stop services, get facts with any
  */
 public record Facts(
     String hostname,
@@ -143,6 +143,11 @@ public record Facts(
         clockMillis,
         members,
         unreadable);
+  }
+
+  /** Checks whether a process of the unit listens on a port. */
+  public boolean isListening(String unit) {
+    return listeners.stream().anyMatch(each -> each.unit().equals(unit));
   }
 
   /** Checks whether a directory, or something that was requested in it, cannot be read. */

@@ -1,5 +1,7 @@
 package io.groundwork.agent.facts;
 
+import static io.groundwork.agent.facts.UnreadablePath.pathOf;
+
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.node.CommandRunner;
@@ -78,10 +80,6 @@ final class PathEvidence {
       }
     }
     return new Paths(facts, List.copyOf(unreadable.values()));
-  }
-
-  private static String pathOf(String request) {
-    return request.substring(request.indexOf('/')).split(LINES, 2)[0];
   }
 
   private Map<String, Facts.FileFact> readPath(String request) throws IOException {

@@ -44,6 +44,16 @@ public record UnreadablePath(String path, Cause cause, String why) {
         path, Cause.HANGING, path + ": no answer within " + limit.toSeconds() + " s");
   }
 
+  /** Returns the path that a request for evidence reads. */
+  static String pathOf(String request) {
+    return request.substring(request.indexOf('/')).split("#", 2)[0];
+  }
+
+  /** Checks whether this is the path of a request for evidence. */
+  public boolean isAnswerTo(String request) {
+    return request.contains(path) && pathOf(request).equals(path);
+  }
+
   /** Checks whether this is the directory, or lies below it. */
   public boolean isIn(String directory) {
     return (path + "/").startsWith(directory + "/");

@@ -31,6 +31,7 @@ public sealed interface Answer
         NfsMountStates,
         PortResults,
         ProcessHealth,
+        DamagedFiles,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

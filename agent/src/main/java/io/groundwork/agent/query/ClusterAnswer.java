@@ -18,6 +18,9 @@ public sealed interface ClusterAnswer extends Answer {
   record Registry(Map<Integer, String> brokers, @Nullable Integer controller)
       implements ClusterAnswer {}
 
+  /** The values of a setting, without the topics that do not exist. */
+  record TopicValues(Map<String, String> byTopic) implements ClusterAnswer {}
+
   /** The voters in a controller's metadata: host:port by ID/LISTENER. */
   record Voters(Map<String, String> addresses) implements ClusterAnswer {}
 

@@ -55,6 +55,17 @@ public sealed interface HostAnswer extends Answer {
   /** The first file without a copy in each subdirectory; none if the directory is missing. */
   record Uncopied(Map<String, String> bySubdirectory) implements HostAnswer {}
 
+  /** The replicas that log directories have, by the names of their partitions. */
+  record ReplicaEnds(Map<String, ReplicaEnd> byPartition) implements HostAnswer {}
+
+  /**
+   * A replica on the disk.
+   *
+   * @param highWatermark as last checkpointed: all in-sync replicas had the messages below it
+   * @param topicId empty before Kafka 2.8
+   */
+  record ReplicaEnd(LogEnd end, long highWatermark, String topicId) {}
+
   /** The ids that log directories have for each topic, separated by blanks. */
   record TopicIds(Map<String, String> byTopic) implements HostAnswer {}
 
@@ -142,5 +153,17 @@ public sealed interface HostAnswer extends Answer {
   /** The addresses, networks and IP sets that a firewall admits. */
   record AdmittedSources(Map<Integer, List<String>> byPort) implements HostAnswer {
     public static final String EVERYBODY = "*";
+  }
+
+  /** Entries of a service's log, the newest first. */
+  record LogEntries(List<Entry> all) implements HostAnswer {
+    /**
+     * One entry.
+     *
+     * @param message its first line, without the time
+     * @param exception the innermost exception below it, but Kafka's before that of the JDK; empty
+     *     if it has none
+     */
+    public record Entry(long ageSeconds, String message, String exception) {}
   }
 }

@@ -141,6 +141,15 @@ public sealed interface KafkaQuery<A extends Answer> extends NodeQuery<A>, NodeQ
       implements KafkaQuery<Answer.Settings>, ReadOnly<Answer.Settings> {}
 
   /**
+   * Reads the value that a setting has for topics, also if they inherit it.
+   *
+   * @param servers host:port of the brokers, or of the controllers
+   */
+  record TopicValues(
+      String servers, boolean isController, List<String> topics, String setting, int timeoutMillis)
+      implements KafkaQuery<ClusterAnswer.TopicValues>, ReadOnly<ClusterAnswer.TopicValues> {}
+
+  /**
    * Reads the log directories that brokers have taken offline.
    *
    * @param servers host:port of the brokers, separated by commas

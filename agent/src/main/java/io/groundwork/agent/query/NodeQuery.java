@@ -38,6 +38,8 @@ public sealed interface NodeQuery<A extends Answer>
         NfsMountStates.Query,
         PortResults.Query,
         ProcessHealth.Query,
+        DamagedFiles.Query,
+        ServiceQuery,
         NodeQuery.Confirm,
         NodeQuery.ReadOnly,
         NodeQuery.Trial {
@@ -228,6 +230,10 @@ public sealed interface NodeQuery<A extends Answer>
   record ExpiredBytes(
       List<String> directories, Map<String, RetentionLimit> limits, int timeoutMillis)
       implements OfHost<Answer.Sizes> {}
+
+  /** Reads where these partitions end in a broker's log directories, whether it runs or not. */
+  record ReplicaEnds(List<String> directories, List<String> partitions, int timeoutMillis)
+      implements OfHost<HostAnswer.ReplicaEnds> {}
 
   /** Reads the topic ids that these log directories have. */
   record TopicIds(List<String> directories, int timeoutMillis)

@@ -1,16 +1,29 @@
 package io.groundwork.agent.query;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How near the main process of a unit is to its limits, and whether it follows a crash.
+ * How near the main process of a unit is to its limits, whether it follows a crash, and whether it
+ * would start in the same way again.
  *
  * @param files null without a process, or if the kernel does not show it
  * @param maps null in the same cases
  * @param crash the last one; null if there was none since the boot or the last deliberate stop
+ * @param startsAtBoot false only for a running unit that is not enabled
+ * @param changed the files and programs that are no longer as the process found them at its start
  */
-public record ProcessHealth(@Nullable Use files, @Nullable Use maps, @Nullable Crash crash)
+public record ProcessHealth(
+    @Nullable Use files,
+    @Nullable Use maps,
+    @Nullable Crash crash,
+    boolean startsAtBoot,
+    List<String> changed)
     implements Answer {
+  /** Describes a process that is as it was installed. */
+  public ProcessHealth(@Nullable Use files, @Nullable Use maps, @Nullable Crash crash) {
+    this(files, maps, crash, true, List.of());
+  }
 
   /** Asks systemd, the kernel and, only after a crash, the journal. */
   public record Query(String unit, int timeoutMillis)

@@ -4,6 +4,7 @@ import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataGuard;
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.Node;
@@ -104,6 +105,11 @@ public record RecordedData(
     DataRecord wanted = wanted(node, present);
     DataGuard guard = new DataGuard(wanted);
     holdMembers(node, present, wanted);
+    for (RecordedDirectory entry : present.entries()) {
+      if (entry.isInUse() && DataHold.covers(entry.directory()) && unused.contains(entry.path())) {
+        new FormerDirectories(entry.directory().unit()).add(node, entry.path());
+      }
+    }
     boolean reloads = false;
     for (String path : new DataGuard(present).files().keySet()) {
       if (!guard.files().containsKey(path) && node.stat(path) != null) {

@@ -7,8 +7,11 @@ import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.node.LiveView;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,14 +75,16 @@ class DataGuardTest {
     }
   }
 
-  private int guard(RecordedDirectory entry, String unit) throws Exception {
+  private int guard(RecordedDirectory entry, String... arguments) throws Exception {
     DataRecord record = new DataRecord(List.of(entry));
     Path script = root.resolve("guard");
     Files.writeString(script, new DataGuard(record).files().get(DataGuard.PROGRAM));
     Path file = Files.writeString(root.resolve("record"), record.text());
+    List<String> command = new ArrayList<>(List.of("sh", script.toString()));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of(file.toString(), exports.toString()));
     ProcessBuilder builder =
-        new ProcessBuilder("sh", script.toString(), unit, file.toString(), exports.toString())
-            .redirectError(root.resolve("errors").toFile());
+        new ProcessBuilder(command).redirectError(root.resolve("errors").toFile());
     builder.environment().merge("PATH", root + "/bin", (old, own) -> own + ":" + old);
     return builder.start().waitFor();
   }
@@ -136,13 +141,32 @@ class DataGuardTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"12, true", "10485756, false"})
+  @CsvSource({"0, true", "12, true", "1020, false", "10485756, false"})
   void aStopThatLeftATimeIndexOpenDoesNotCountAsClean(int bytes, boolean isClean) throws Exception {
     Path marker = Files.createFile(data.resolve(".kafka_cleanshutdown"));
-    Files.write(
-        Files.createDirectory(data.resolve("orders-0")).resolve("0.timeindex"), new byte[bytes]);
+    byte[] oneEntry = ByteBuffer.allocate(12).putLong(1_700_000_000_000L).array();
+    Path partition = Files.createDirectory(data.resolve("orders-0"));
+    Files.write(partition.resolve("0.timeindex"), oneEntry);
+    Files.write(partition.resolve("9.timeindex"), Arrays.copyOf(oneEntry, bytes));
     assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
     assertThat(Files.exists(marker)).isEqualTo(isClean);
+  }
+
+  @Test
+  void aTimeIndexOfZerosGoesWithItsOffsetIndexSoThatKafkaBuildsBothAgain() throws Exception {
+    Path partition = data.resolve("orders-0");
+    SegmentFiles.write(partition, 0, 1);
+    SegmentFiles.write(partition, 10, 2);
+    Files.write(partition.resolve("00000000000000000000.timeindex"), new byte[24]);
+
+    assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
+
+    assertThat(partition.toFile().list())
+        .containsExactlyInAnyOrder(
+            "00000000000000000000.log",
+            "00000000000000000010.log",
+            "00000000000000000010.index",
+            "00000000000000000010.timeindex");
   }
 
   @Test
@@ -189,5 +213,29 @@ class DataGuardTest {
     assertThat(guard(entry(Kind.EXPORT, NFS, fileSystem("unmounted")), NFS)).isZero();
 
     assertThat(exports).hasContent(waiting + "# data gone: " + data + " b(rw)\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders 0 600, 0",
+    "orders 0 700, 0",
+    "orders 0 99, 1",
+    "other 0 600, 1",
+    "damaged, 0"
+  })
+  void aBrokerDoesNotStartWithLessThanItStoppedWith(String line, int exit) throws Exception {
+    String unit = OffsetsAtStop.UNIT;
+    RecordedDirectory entry = entry(Kind.MEMBER, unit, fileSystem("nothing"));
+    Path checkpoint =
+        Files.writeString(data.resolve("replication-offset-checkpoint"), "0\n1\norders 0 600\n");
+    assertThat(guard(entry, "--stopped", unit)).isZero();
+    assertThat(root.resolve("record-offsets")).hasContent("format=1\norders-0 600 " + data);
+
+    Files.writeString(checkpoint, "0\n1\n" + line + "\n");
+    assertThat(guard(entry, "--stopped", unit)).isZero();
+
+    assertThat(guard(entry, unit)).isEqualTo(exit);
+    assertThat(Files.exists(root.resolve("record-offsets"))).isEqualTo(exit == 1);
+    assertThat(Files.exists(root.resolve("record-held." + unit))).isEqualTo(exit == 1);
   }
 }

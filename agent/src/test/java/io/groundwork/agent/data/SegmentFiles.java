@@ -10,6 +10,8 @@ import java.util.Arrays;
  * Writes segments with the headers and indexes of Kafka's. A batch has 10 messages in 100 bytes.
  */
 public final class SegmentFiles {
+  static final int LEADER_EPOCH = 7;
+
   private SegmentFiles() {}
 
   /** Writes a closed segment with one batch for each timestamp, and returns its log file. */
@@ -19,6 +21,7 @@ public final class SegmentFiles {
       int at = 100 * i;
       log.putLong(at, baseOffset + 10L * i)
           .putInt(at + 8, 88)
+          .putInt(at + 12, LEADER_EPOCH)
           .put(at + 16, (byte) 2)
           .putInt(at + 23, 9)
           .putLong(at + 35, timestamps[i]);

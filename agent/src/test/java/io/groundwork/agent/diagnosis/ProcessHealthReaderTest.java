@@ -8,6 +8,7 @@ import io.groundwork.agent.query.ProcessHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,5 +79,34 @@ class ProcessHealthReaderTest {
         .isEqualTo(
             new ProcessHealth(
                 new ProcessHealth.Use(1, 400), new ProcessHealth.Use(2, 65530), null));
+  }
+
+  @Test
+  void whatHasChangedSinceTheStartIsNamed() throws IOException {
+    String record = "var/lib/groundwork/started/kafka.service/";
+    write(
+        record + "etc/systemd/system/kafka.service",
+        """
+        ExecStartPre=-/bin/cp --parents /etc/kafka/same /etc/kafka/edited /etc/kafka/gone /etc/kafka/metrics.yaml /%s
+        ExecStart=/opt/jdk/17/bin/java -cp /opt/kafka/4.4.0/libs/* kafka.Kafka
+        """
+            .formatted(record));
+    for (String name : List.of("same", "edited", "gone", "metrics.yaml")) {
+      write(record + "etc/kafka/" + name, "same");
+      write("etc/kafka/" + name, name);
+    }
+    Files.delete(root.resolve("etc/kafka/gone"));
+    write("opt/jdk/17/bin/java", "");
+
+    ProcessHealth health = read("NRestarts=0\nUnitFileState=disabled");
+
+    assertThat(health.changed())
+        .containsExactly("/etc/kafka/edited", "/etc/kafka/gone", "/opt/kafka/4.4.0/libs");
+    assertThat(health.startsAtBoot()).isFalse();
+  }
+
+  private void write(String path, String text) throws IOException {
+    Files.createDirectories(root.resolve(path).getParent());
+    Files.writeString(root.resolve(path), text);
   }
 }

@@ -68,6 +68,14 @@ class QueryResultTest {
         new Answer.Numeric(-1),
         new PortResults(List.of(PortResults.Result.ANSWERED)),
         new ProcessHealth(null, null, null),
+        new DamagedFiles(
+            List.of(
+                new DamagedFiles.DamagedFile(
+                    "/a/b",
+                    "is empty",
+                    List.of(new DamagedFiles.Part("/a", "b", DamagedFiles.Content.REPLICA)),
+                    new DamagedFiles.Fallback.TopicId("c"))),
+            List.of("d-0")),
         new ProcessHealth(new ProcessHealth.Use(1, 2), null, new ProcessHealth.Crash(3, 4, "")),
         new HostAnswer.Listings(Map.of("/a", List.of("b"), "/c", List.of())),
         new HostAnswer.Classes(Map.of("a.B", List.of("/b.jar")), null),

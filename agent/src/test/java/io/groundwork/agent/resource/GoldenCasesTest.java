@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.mirror.MirrorRoute;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.query.RetentionLimit;
@@ -157,6 +158,12 @@ public class GoldenCasesTest {
         return items.stream()
             .map(each -> each.split(":", 2))
             .map(parts -> new RestEndpoint(parts[0], Integer.parseInt(parts[1]), null))
+            .toList();
+      }
+      if (of.contains("Part")) {
+        return items.stream()
+            .map(each -> each.split(":", 2))
+            .map(parts -> new DamagedFiles.Part(parts[0], parts[1], DamagedFiles.Content.REPLICA))
             .toList();
       }
       if (of.contains("Quota")) {

@@ -9,6 +9,7 @@ import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.data.DataGuard;
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.drift.Drift;
@@ -151,5 +152,23 @@ class RecordedDataTest {
 
     assertThat(DataEvidence.answer(DataEvidence.RECORD, machine.view()).entries())
         .containsExactly(DROP_IN);
+  }
+
+  @Test
+  void aDirectoryThatAMemberDropsIsListedAsFormer() throws IOException {
+    FormerDirectories former = new FormerDirectories("own.service");
+    machine.put("/etc/systemd/system/own.service", "[Service]\nExecStart=/bin/true\n");
+    Files.createDirectories(machine.at(former.file()).getParent());
+    List<Declared> member =
+        List.of(new Declared("own", new DataDirectory(EXPORT, Kind.MEMBER, former.unit())));
+
+    for (int time = 0; time < 2; time++) {
+      apply(new RecordedData(member, List.of(), List.of()));
+      apply(new RecordedData(List.of(), List.of(EXPORT), List.of()));
+    }
+
+    Path sample = Path.of("src/test/resources/former-directories-1/former-directories");
+    assertThat(machine.at(former.file())).hasSameTextualContentAs(sample);
+    assertThat(FormerDirectories.parse(Files.readString(sample))).containsExactly(EXPORT);
   }
 }

@@ -10,6 +10,7 @@ import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
@@ -219,6 +220,8 @@ class ResourceRulesTest {
             "/etc/kafka/authority.pem"),
         new ContainerImages(
             "images.tar", "sha512", Tarball.sha512(Tarball.images()), Tarball.images().length),
+        new Directory("/opt/cloned", "root", "root", "0755", false),
+        new CopiedDataSetAside("idle.service", "/opt/cloned", "/opt/cloned.copy"),
         new EtcdDataSetAside("/opt/before-rebuild"),
         KUBERNETES,
         new HeldPackages("kubeadm", List.of("kubectl"), "1.29.6"),
@@ -259,7 +262,11 @@ class ResourceRulesTest {
         new ClusterFilesDeleted("/var/lib/zookeeper", DataEntries.Content.ZOOKEEPER_DATA),
         new User.Reverted("kafka", "/var/lib/kafka", List.of("/var/lib/kafka")),
         new DiskReserve(List.of("/full"), "kafka"),
-        DiskReserve.Released.all(List.of("/full")));
+        DiskReserve.Released.all(List.of("/full")),
+        new FilesSetAside(
+            "full.service",
+            List.of(new DamagedFiles.Part("/full", "junk-0", DamagedFiles.Content.REPLICA)),
+            "today"));
   }
 
   static Archive archive(byte[] tarball) {

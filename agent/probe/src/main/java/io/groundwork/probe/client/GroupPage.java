@@ -91,6 +91,24 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
     };
   }
 
+  /**
+   * Requests the lag that Kafka itself counts for share groups, from 4.2 on. Their start offset is
+   * stored with an acknowledgement, before it takes effect, so it stays one of them behind.
+   *
+   * @return the same structure as {@link #requestOffsets}; empty for other kinds
+   */
+  public Map<String, KafkaFuture<Map<String, Map<Integer, Long>>>> requestLags() {
+    if (kind != GroupKind.SHARE) {
+      return Map.of();
+    }
+    var asked = admin.listShareGroupOffsets(byGroup(group -> new ListShareGroupOffsetsSpec()));
+    return byGroup(
+        group ->
+            asked
+                .partitionsToOffsetInfo(group)
+                .thenApply(all -> byTopic(all, each -> each.lag().orElse(-1L))));
+  }
+
   private <T> Map<String, T> byGroup(Function<String, T> value) {
     Map<String, T> all = new LinkedHashMap<>();
     groups.forEach(group -> all.put(group, value.apply(group)));

@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -125,15 +127,18 @@ public final class ConsumerLagReader {
     int partitions = topics.values().stream().mapToInt(each -> each.length).sum();
     List<Group> groups = new ArrayList<>();
     for (GroupPage page : GroupPage.split(admin, names, partitions)) {
-      Map<String, Map<String, Map<Integer, Long>>> committed = committed(page);
+      Map<String, Map<String, Map<Integer, Long>>> committed = await(page::requestOffsets);
+      Map<String, Map<String, Map<Integer, Long>>> lags = await(page::requestLags);
       readRanges(committed.values());
-      committed.forEach((name, offsets) -> groups.add(group(name, offsets)));
+      committed.forEach(
+          (name, offsets) -> groups.add(group(name, offsets, lags.getOrDefault(name, Map.of()))));
     }
     return groups;
   }
 
   /** A group whose coordinator does not answer must not hide the others. */
-  private Map<String, Map<String, Map<Integer, Long>>> committed(GroupPage page)
+  private Map<String, Map<String, Map<Integer, Long>>> await(
+      Supplier<Map<String, KafkaFuture<Map<String, Map<Integer, Long>>>>> request)
       throws UnansweredException, InterruptedException {
     if (deadline.isExpired()) {
       throw new UnansweredException(
@@ -142,7 +147,7 @@ public final class ConsumerLagReader {
     }
     Map<String, Map<String, Map<Integer, Long>>> committed = new TreeMap<>();
     QueryDeadline soon = deadline.atMost(OFFSETS_MILLIS);
-    for (var group : page.requestOffsets().entrySet()) {
+    for (var group : request.get().entrySet()) {
       try {
         committed.put(group.getKey(), AdminFutures.get(group.getValue(), "offsets", soon));
       } catch (UnansweredException e) {
@@ -195,19 +200,28 @@ public final class ConsumerLagReader {
     return Objects.requireNonNull(partition(partition.topic(), partition.partition()));
   }
 
-  /** Adds up the partitions of a group whose ends are known. */
-  private Group group(String name, Map<String, Map<Integer, Long>> committed) {
+  /**
+   * Adds up the partitions of a group whose ends are known.
+   *
+   * @param counted the lags that Kafka reports, which take precedence over the offsets
+   */
+  private Group group(
+      String name,
+      Map<String, Map<Integer, Long>> committed,
+      Map<String, Map<Integer, Long>> counted) {
     Map<String, Long> lag = new LinkedHashMap<>();
     Map<String, Long> missed = new LinkedHashMap<>();
     Map<String, Long> waiting = new LinkedHashMap<>();
     committed.forEach(
         (topic, byNumber) ->
             byNumber.forEach(
-                (number, offset) -> {
+                (number, stored) -> {
                   Partition partition = partition(topic, number);
                   if (partition != null && !partition.hasLeader) {
                     unread.add(name);
                   } else if (partition != null && partition.end >= 0) {
+                    Long left = counted.getOrDefault(topic, Map.of()).get(number);
+                    long offset = left == null ? stored : partition.end - left;
                     long next = Math.max(offset, partition.start);
                     lag.merge(topic, Math.max(0, partition.end - next), Long::sum);
                     missed.merge(topic, next - offset, Long::sum);

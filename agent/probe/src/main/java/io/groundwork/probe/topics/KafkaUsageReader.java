@@ -170,12 +170,18 @@ public final class KafkaUsageReader {
     int offsets = 0;
     for (GroupPage page : GroupPage.split(admin, kinds, partitions)) {
       var asked = page.requestOffsets();
+      var lags = page.requestLags();
       QueryDeadline soon = deadline.atMost(BROKER_MILLIS);
       for (var each : asked.entrySet()) {
         String state = Objects.requireNonNull(states.get(each.getKey()));
         try {
+          var lag = lags.get(each.getKey());
           GroupUsage group =
-              group(each.getKey(), state, AdminFutures.get(each.getValue(), "offsets", soon));
+              group(
+                  each.getKey(),
+                  state,
+                  AdminFutures.get(each.getValue(), "offsets", soon),
+                  lag == null ? Map.of() : AdminFutures.get(lag, "offsets", soon));
           detailed.add(group);
           offsets += offsetCount(group);
         } catch (UnansweredException e) {
@@ -205,8 +211,16 @@ public final class KafkaUsageReader {
     return states;
   }
 
-  /** Messages that retention has deleted, and offsets of deleted topics, do not count. */
-  private GroupUsage group(String name, String state, Map<String, Map<Integer, Long>> committed) {
+  /**
+   * Messages that retention has deleted, and offsets of deleted topics, do not count.
+   *
+   * @param counted the lags that Kafka reports, which take precedence over the offsets
+   */
+  private GroupUsage group(
+      String name,
+      String state,
+      Map<String, Map<Integer, Long>> committed,
+      Map<String, Map<Integer, Long>> counted) {
     List<TopicLag> lags = new ArrayList<>();
     long total = 0;
     boolean isComplete = true;
@@ -223,7 +237,11 @@ public final class KafkaUsageReader {
         if (start == null || end == null) {
           isComplete = false;
         } else {
-          long lag = Math.max(0, end - Math.max(start, offset.getValue()));
+          long left =
+              counted
+                  .getOrDefault(topic.getKey(), Map.of())
+                  .getOrDefault(offset.getKey(), end - offset.getValue());
+          long lag = Math.max(0, Math.min(left, end - start));
           byPartition.put(offset.getKey(), lag);
           total += lag;
         }

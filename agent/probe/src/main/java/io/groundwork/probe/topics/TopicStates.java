@@ -1,5 +1,7 @@
 package io.groundwork.probe.topics;
 
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
@@ -61,6 +63,21 @@ public final class TopicStates {
     }
     return new TopicAnswer.Topics(
         List.copyOf(KafkaLayouts.brokers(admin, deadline)), states, List.copyOf(others));
+  }
+
+  public ClusterAnswer.TopicValues values(KafkaQuery.TopicValues query)
+      throws UnansweredException, InterruptedException {
+    Map<String, String> values = new TreeMap<>();
+    new AdminPages(admin, deadline)
+        .topicSettings(
+            query.topics(),
+            (topic, settings) -> {
+              ConfigEntry entry = settings.get(query.setting());
+              if (entry != null && entry.value() != null) {
+                values.put(topic, entry.value());
+              }
+            });
+    return new ClusterAnswer.TopicValues(values);
   }
 
   /** A move ends when its new replicas are in sync, so there is none while all replicas are. */

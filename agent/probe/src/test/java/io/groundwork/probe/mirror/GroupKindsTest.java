@@ -15,6 +15,7 @@ import io.groundwork.probe.topics.KafkaUsageReader;
 import io.groundwork.probe.topics.ReadingGroups;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
@@ -73,6 +74,21 @@ class GroupKindsTest {
                 .groups())
         .extracting(KafkaUsage.GroupUsage::lag)
         .containsExactly(35L);
+  }
+
+  @Test
+  void theLagThatKafkaCountsForAShareGroupBeatsItsStaleStartOffset() throws Exception {
+    workers(GroupType.SHARE, GeneratedKafka.END - 10);
+    kafka.shareLag = Optional.of(9L);
+
+    assertThat(new ConsumerLagReader(kafka.admin(), deadline).read(5).behind().first())
+        .containsExactly(new ConsumerGroups.Group("workers", 9, 0, JOBS));
+    assertThat(
+            new KafkaUsageReader(kafka.admin(), deadline)
+                .read(new TopicQuery.Usage("", List.of(), 60_000))
+                .groups())
+        .extracting(KafkaUsage.GroupUsage::lag)
+        .containsExactly(9L);
   }
 
   @Test

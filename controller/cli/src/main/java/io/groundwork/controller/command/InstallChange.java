@@ -7,6 +7,7 @@ import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageList;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.review.ChangedFiles;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
@@ -30,6 +31,11 @@ record InstallChange(ClusterPlan plan, StageList stages) implements IntendedChan
         && !stages.expects(Stage.Timing.TRANSITION)
         && !stages.expects(Stage.Timing.MAINTENANCE)
         && IntendedChange.super.isRepair();
+  }
+
+  @Override
+  public boolean isHarmless(ClusterPlan.Item item) {
+    return ChangedFiles.isRestored(item, plan.planContext());
   }
 
   @Override

@@ -171,7 +171,7 @@ public final class InstallCommand extends HostCommand {
     ChangeReview review =
         new ChangeReview(
             context, ChangingCommand.INSTALL, renamedFrom, new DataDecisions(lost, moved));
-    PlanContext reached = withSavedValues(preflight.prepareRepair(Access.CHANGE));
+    PlanContext reached = withSavedValues(preflight.prepareRepair(Access.REPAIR));
     preflight.reportVulnerabilities(reached);
     if (savedPlan == null) {
       reached = SpaceRelief.announce(context, reached).apply(consent);

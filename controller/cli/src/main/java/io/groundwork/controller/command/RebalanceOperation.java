@@ -73,7 +73,10 @@ public final class RebalanceOperation implements Operation {
           changes > 0 ? rebalanceOptions.consent() : UserConsent.GIVEN,
           List.of("Partitions to move: " + changes + "."));
       partitionRebalance.run();
-      LeadersReturned.all(reassignmentGates.brokers()).forEach(new StageControl(context)::run);
+      new StageControl(context)
+          .run(
+              new LeadersReturned(
+                  reassignmentGates.brokers(), List.copyOf(reassignmentGates.hosts().keySet())));
     }
     planContext.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }

@@ -54,7 +54,7 @@ public final class StartCommand extends HostCommand {
     ChangeReview review = new ChangeReview(context, ChangingCommand.START);
     IntendedChange change =
         preflight.observe(
-            preflight.prepareRepair(Access.CHANGE),
+            preflight.prepareRepair(Access.REPAIR),
             hosts ->
                 review.require(
                     hosts, fit -> OfServices.of(context, fit, (host, service) -> service)));

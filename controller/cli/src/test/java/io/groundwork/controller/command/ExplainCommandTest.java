@@ -41,7 +41,7 @@ class ExplainCommandTest {
             Type:    size such as 512m or 2g
             Default: 1g
             Meaning: Java heap size, with the unit k, m or g.
-            Change:  Restarts kafka. Refused if the machine cannot hold it.
+            Change:  Restarts kafka. Refused if the machine cannot hold it, or if it is no larger than log.cleaner.dedupe.buffer.size (128 MiB).
             """);
   }
 

@@ -86,7 +86,7 @@ class StopCommandTest {
     ClusterRecord record =
         new ClusterRecord(
             PlanContextBuilder.kafka4().inventory().cluster(),
-            "",
+            "10.77.0.12",
             Map.of("kafka.id", List.of("1")));
     scenario
         .nodes

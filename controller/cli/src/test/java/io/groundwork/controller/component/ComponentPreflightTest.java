@@ -116,7 +116,7 @@ class ComponentPreflightTest {
   @Test
   void anIdOnDiskThatContradictsTheInventoryIsAnError() {
     cluster.facts("node1").file("/var/lib/zookeeper/myid", "9\n");
-    cluster.facts("node2").file("/var/lib/kafka/meta.properties", "broker.id=5\ncluster.id=x");
+    cluster.facts("node2").file("/var/lib/kafka/meta.properties", "broker.id=5\ncluster.id=x\n");
     assertThat(findings())
         .containsExactlyInAnyOrder(
             "E node1 zookeeper-id: /var/lib/zookeeper/myid has id 9, the inventory has 3",
@@ -129,9 +129,8 @@ class ComponentPreflightTest {
     cluster.facts("node1").file("/var/lib/kafka/meta.properties", "version=0\nbroker.id=five\n");
     assertThat(findings())
         .containsExactlyInAnyOrder(
-            "E node1 zookeeper-id: /var/lib/zookeeper/myid contains 'one'",
-            "E node1 kafka-id: /var/lib/kafka/meta.properties has no broker id, the inventory has"
-                + " 0");
+            "E node1 damaged-file: /var/lib/zookeeper/myid is empty or malformed",
+            "E node1 damaged-file: /var/lib/kafka/meta.properties is empty or malformed");
   }
 
   @Test
@@ -147,7 +146,7 @@ class ComponentPreflightTest {
     assertThat(all())
         .filteredOn(f -> f.level() == Level.ERROR)
         .singleElement()
-        .satisfies(f -> assertThat(f.why()).contains("damaged"));
+        .satisfies(f -> assertThat(f.action()).isEqualTo("Run groundwork rebuild --host node1."));
   }
 
   @Test

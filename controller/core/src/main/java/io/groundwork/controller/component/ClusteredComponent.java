@@ -33,6 +33,11 @@ public interface ClusteredComponent extends Component {
     return "its members change only together";
   }
 
+  /** Checks whether the cluster serves although no member of this component runs. */
+  default boolean isDispensable() {
+    return false;
+  }
+
   /** Returns why not even a repair may go on without the unreachable members; null if it may. */
   default @Nullable String repairBlockedBy(PlanContext planContext) {
     return changeBlockedBy(planContext);

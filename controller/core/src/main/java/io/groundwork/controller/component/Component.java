@@ -61,6 +61,11 @@ public interface Component {
   /** Checks the plan against the facts before anything is changed. Errors stop the run. */
   default void preflight(PlanContext planContext, Findings findings) {}
 
+  /** Checks whether its preflight plans the others, which may need what their own one provides. */
+  default boolean plansOthers() {
+    return false;
+  }
+
   /**
    * Checks the plan against conditions that only {@code check}, and {@code install} before its
    * first change, query from the nodes.

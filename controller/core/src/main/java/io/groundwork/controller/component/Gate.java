@@ -79,6 +79,19 @@ public interface Gate {
     return List.of();
   }
 
+  /**
+   * Looks for what keeps running members from opening the gate. Asked only during a long wait and
+   * after a timeout, so it may read logs.
+   */
+  default List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return List.of();
+  }
+
+  /** Returns whether the gate follows a progress of its own, and has just seen some. */
+  default boolean isAdvancing() {
+    return false;
+  }
+
   /** Checks the condition once. */
   Verdict check(NodeQueries nodeQueries);
 

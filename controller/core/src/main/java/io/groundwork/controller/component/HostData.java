@@ -34,6 +34,11 @@ public record HostData(Facts facts, DataRecord record, @Nullable String problem)
         .map(fact -> DirectoryState.parse(fact.content()));
   }
 
+  /** Checks whether a service is known to have stored files in a directory that it still uses. */
+  public boolean hasBeenFilled(String path) {
+    return record.entry(path).filter(each -> each.isInUse() && !each.awaitsFiles()).isPresent();
+  }
+
   /** Checks whether a file with which systemd checks the record was changed or deleted. */
   public boolean isGuardOutdated() {
     FileFact file = facts.files().get(DataEvidence.RECORD);

@@ -3,6 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.data.DataHold;
+import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,6 +60,7 @@ public final class HostRequirements {
     }
     if (kind == DataDirectory.Kind.MEMBER) {
       evidencePaths.addAll(new DataHold(unit).paths());
+      evidencePaths.add(new FormerDirectories(unit).file());
     }
     return this;
   }

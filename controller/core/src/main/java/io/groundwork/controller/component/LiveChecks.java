@@ -114,6 +114,11 @@ public interface LiveChecks {
    */
   default void checkReadiness(NodeQueries nodeQueries, Findings findings) {}
 
+  /** Checks what only the host of a member shows. Only status and verify ask, all hosts at once. */
+  default List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
+    return List.of();
+  }
+
   /** Returns further lines for status, about how the running services are used. */
   default List<StatusLine> describeUse(NodeQueries nodeQueries) {
     return List.of();

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether a cluster member can rejoin after its machine was reinstalled, or be removed for
@@ -98,6 +100,23 @@ public interface MemberRecovery {
   default List<Step> salvageSteps(Facts facts, Set<String> lost) {
     return List.of();
   }
+
+  /**
+   * Returns those of its damaged parts that the others could not give back, although the {@link
+   * #repairGates} pass.
+   *
+   * @param facts the machine's, without these parts
+   */
+  default List<SoleCopy> soleCopies(List<Part> parts, Facts facts, NodeQueries nodeQueries) {
+    return List.of();
+  }
+
+  /**
+   * A part of the member's data for which no other copy is proved.
+   *
+   * @param name by which the user can accept its loss; null if that is not possible
+   */
+  record SoleCopy(Part part, String why, @Nullable String name) {}
 
   /** Says what the others could not give back if the running member lost its disk now. */
   default Optional<String> soleData(NodeQueries nodeQueries) {

@@ -27,7 +27,7 @@ public final class PlanContext {
   /** Null unless the run is a repair. */
   private final @Nullable Set<ClusterMember> leftDown;
 
-  /** The service of a component on a host. */
+  /** What a component has on a host. */
   public record ClusterMember(String host, String component) {}
 
   /** Creates a context. It copies the collections, so that kept results stay true. */
@@ -72,17 +72,19 @@ public final class PlanContext {
     return leftDown != null;
   }
 
-  /** Returns the hosts with a stopped member that the run does not start. */
+  /** Returns what a repair leaves as it is: stopped members, and what has an unreadable path. */
+  public Set<ClusterMember> leftDown() {
+    return leftDown == null ? Set.of() : leftDown;
+  }
+
+  /** Returns their hosts. */
   public List<String> hostsLeftDown() {
-    return leftDown == null
-        ? List.of()
-        : leftDown.stream().map(ClusterMember::host).distinct().sorted().toList();
+    return leftDown().stream().map(ClusterMember::host).distinct().sorted().toList();
   }
 
   /** Checks whether the run goes on without a member: it is unreachable, or left down. */
   public boolean isAway(Host host, String component) {
-    return isUnreachable(host)
-        || (leftDown != null && leftDown.contains(new ClusterMember(host.name(), component)));
+    return isUnreachable(host) || leftDown().contains(new ClusterMember(host.name(), component));
   }
 
   public Inventory inventory() {

@@ -39,4 +39,9 @@ public interface Step {
 
   /** Makes one attempt. */
   Verdict run(NodeChanges nodeChanges);
+
+  /** See {@link Gate#isAdvancing}. */
+  default boolean isAdvancing() {
+    return false;
+  }
 }

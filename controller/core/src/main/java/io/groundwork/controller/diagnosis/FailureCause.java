@@ -9,6 +9,8 @@ public final class FailureCause {
   private static final Set<String> DECISIVE =
       Set.of(
           "unit-stopped",
+          "data-guard-closed",
+          "data-guard-held",
           "file-system-full",
           "killed-for-memory",
           "threads-exhausted",
@@ -21,6 +23,11 @@ public final class FailureCause {
   private static final Set<String> LASTING = Set.of("log-directory-offline");
 
   private FailureCause() {}
+
+  /** Checks whether the cause is a full disk, which also damages files, and must be freed first. */
+  public static boolean isFullDisk(RecognizedCause cause) {
+    return cause.name().equals("file-system-full");
+  }
 
   /** Returns the cause in a log whose host cannot be asked. */
   public static Optional<RecognizedCause> of(String message, String log) {

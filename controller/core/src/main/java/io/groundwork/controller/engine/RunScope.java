@@ -16,8 +16,18 @@ import java.util.Set;
  * @param changeableHosts names of the hosts that may be changed
  * @param selectedComponents names of the selected components
  * @param forks the maximum number of hosts to work on at the same time
+ * @param isDryRun whether the run only says what it would do now, and so waits for no gate
  */
-public record RunScope(Set<String> changeableHosts, Set<String> selectedComponents, int forks) {
+public record RunScope(
+    Set<String> changeableHosts, Set<String> selectedComponents, int forks, boolean isDryRun) {
+
+  public RunScope asDryRun() {
+    return new RunScope(changeableHosts, selectedComponents, forks, true);
+  }
+
+  public RunScope withHosts(Set<String> others) {
+    return new RunScope(others, selectedComponents, forks, isDryRun);
+  }
 
   /**
    * Parses the options of the user.
@@ -45,7 +55,7 @@ public record RunScope(Set<String> changeableHosts, Set<String> selectedComponen
           "--forks " + forks, "expected 1 or more", "Set --forks to 1 or more.");
     }
     Set<String> meant = only.isEmpty() ? Set.copyOf(components) : Set.copyOf(only);
-    return new RunScope(hosts(inventory, limit), meant, forks);
+    return new RunScope(hosts(inventory, limit), meant, forks, false);
   }
 
   /** Words that begin with ! leave out hosts that the others select. */

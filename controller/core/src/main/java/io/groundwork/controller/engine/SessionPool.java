@@ -6,6 +6,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeTrials;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report.HostStates;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.Session;
@@ -15,6 +16,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -162,6 +164,13 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   /** Checks whether the run lacks a host because of its disk, and not of its connection. */
   public boolean hasDeadDisk(String host) {
     return lost.get(host) instanceof SessionException.DiskException;
+  }
+
+  /** Returns why the run lacks a host, if its machine is a copy of another one. */
+  public Optional<Event.Failed> copyFailure(String host) {
+    return lost.get(host) instanceof SessionException.CopyException copy
+        ? Optional.of(copy.failure())
+        : Optional.empty();
   }
 
   /** Closes the session of a host that reboots. {@link Preflight#reconnect} adds the next one. */

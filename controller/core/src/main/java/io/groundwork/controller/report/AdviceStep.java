@@ -70,8 +70,12 @@ public sealed interface AdviceStep {
     REPLACE_MACHINE("give %s a new machine with the same address"),
     MOUNT_DISK("mount the disk of %2$s on %1$s"),
     REPLACE_DISK("replace the disk of %2$s on %1$s"),
+    REPAIR_FILE_SYSTEM("make the file system of %2$s on %1$s work again"),
     ENLARGE_DISK("make room on the disk of %2$s on %1$s"),
     RESTORE_DATA("put all files of %2$s back on %1$s"),
+    MOVE_AWAY("move all files of %2$s on %1$s to another place"),
+    SET_ADDRESS("give the machine that answers as %s the address %s"),
+    RESTORE_FILE("put an intact %2$s back on %1$s"),
     RUN_AS_ROOT("run \"%2$s\" as root on %1$s"),
     STOP_UNIT("stop %2$s on %1$s");
 

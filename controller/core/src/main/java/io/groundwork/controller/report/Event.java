@@ -162,6 +162,11 @@ public sealed interface Event {
       return new Finding(host, check, Level.ERROR, seen, why, advice.text(), false, advice);
     }
 
+    /** Adds the steps that can be followed to a text that says more than they do. */
+    public Finding withAdvice(Advice steps) {
+      return new Finding(host, check, level, seen, why, action, fixedByInstall, steps);
+    }
+
     public Finding withLevel(Level other) {
       return new Finding(host, check, other, seen, why, action, fixedByInstall, advice);
     }

@@ -102,7 +102,12 @@ final class SharedAdvice {
   }
 
   private static void put(Map<String, String> seen, @Nullable String host, String text) {
-    seen.merge(String.valueOf(host), text, (one, other) -> one + ", " + other);
+    // A run may check the same gate in several phases.
+    seen.merge(
+        String.valueOf(host),
+        text,
+        (one, other) ->
+            (", " + one + ", ").contains(", " + other + ", ") ? one : one + ", " + other);
   }
 
   /**

@@ -76,7 +76,7 @@ final class SummaryLine {
   static String whyUnreachable(RunState runState, String host) {
     return runState.failures.stream()
         .filter(failure -> host.equals(failure.host()))
-        .filter(failure -> failure.exitCode() == ExitCodes.UNREACHABLE)
+        .filter(failure -> failure.exitCode() == ExitCodes.UNREACHABLE || failure.advice() != null)
         .map(Event.Failed::what)
         .findFirst()
         .orElse("unreachable");

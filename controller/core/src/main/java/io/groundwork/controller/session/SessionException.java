@@ -5,6 +5,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.report.Runbook;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown if a host cannot be connected, or its connection is lost. */
@@ -33,7 +34,11 @@ public class SessionException extends FailureException {
   }
 
   SessionException(String host, String what, String why, String nextStep, int exitCode) {
-    super(new Event.Failed(host, what, why, nextStep, exitCode));
+    this(host, new Event.Failed(host, what, why, nextStep, exitCode));
+  }
+
+  private SessionException(String host, Event.Failed failure) {
+    super(failure);
     this.host = host;
   }
 
@@ -89,9 +94,9 @@ public class SessionException extends FailureException {
       this.path = path;
     }
 
-    /** Checks whether it is the disk of this directory that returns errors. */
-    public boolean isDead(String directory) {
-      return path != null && path.cause() == UnreadablePath.Cause.DEAD && path.isIn(directory);
+    /** Returns the path that cannot be read; empty if the failure is not that of one path. */
+    public Optional<UnreadablePath> path() {
+      return Optional.ofNullable(path);
     }
   }
 
@@ -122,6 +127,15 @@ public class SessionException extends FailureException {
     @Override
     public SessionException forHost(String other) {
       return new HostKeyException(other, this);
+    }
+  }
+
+  /** The reason why a run goes on without a machine that has the identity of another host. */
+  public static class CopyException extends SessionException {
+    private static final long serialVersionUID = 1L;
+
+    public CopyException(String host, Event.Failed failure) {
+      super(host, failure);
     }
   }
 

@@ -20,6 +20,16 @@
   means: systemd reports that ${unit} was stopped at ${time}, by systemctl stop or by a shutdown of the machine
   next: Find out who stopped it and why. To start it again, run 'groundwork install', or 'systemctl start ${unit}' on the host if it is a part of Kubernetes.
 
+- name: data-guard-closed
+  pattern: '^data-gone: (?<what>[^\n]+?)\. Mount the disk'
+  means: "Groundwork's data guard keeps the service from starting without its data: ${what}"
+  next: If a disk is not mounted, mount it. Otherwise 'groundwork plan' says how to bring the data back, or to give it up.
+
+- name: data-guard-held
+  pattern: '^data-gone: (?<what>[^\n]+?)\. When all files are back'
+  means: "Groundwork's data guard keeps the service down until its data has been compared: ${what}"
+  next: When all files are back, run 'groundwork start --limit HOST'.
+
 - name: file-system-full
   pattern: '^No room in (?<path>/[^:\n]*): (?<free>\d+ MB) free of (?<size>\d+ MB) at (?<at>[^\n]+)$'
   means: "the disk is full: ${path} has ${free} free of ${size}, on ${at}"

@@ -2,6 +2,7 @@ package io.groundwork.controller.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,20 @@ class FailureCauseTest {
     assertThat(cause(STARTUP.formatted("java.lang.IllegalStateException: no licence")).meaning())
         .isEqualTo(
             "first error in the log: ERROR Fatal error during broker startup. Prepare to shutdown; caused by java.lang.IllegalStateException: no licence");
+  }
+
+  @Test
+  void theDataGuardIsNamedAlsoAfterTheCrashThatLedToIt() {
+    String refused =
+        """
+        data-gone: /data/kafka is gone; its data was on /data. Mount the disk, or run groundwork plan.
+        kafka.service: Control process exited, code=exited, status=1/FAILURE
+        """;
+    for (String log : List.of(refused, refused + STARTUP.formatted("java.io.IOException: gone"))) {
+      assertThat(cause(log).meaning())
+          .isEqualTo(
+              "Groundwork's data guard keeps the service from starting without its data: /data/kafka is gone; its data was on /data");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.groundwork.controller.engine;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
@@ -208,6 +209,7 @@ public class FakeComponent implements InstalledValues, StorageProvider {
     public final List<Gate> othersHealthyGates = new ArrayList<>();
     public final List<Gate> deregisteredGates = new ArrayList<>();
     public final List<DataLoss> dataLosses = new ArrayList<>();
+    public final List<SoleCopy> soleCopies = new ArrayList<>();
     private final String component;
 
     public @Nullable String soleData;
@@ -244,6 +246,11 @@ public class FakeComponent implements InstalledValues, StorageProvider {
     @Override
     public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
       return dataLosses;
+    }
+
+    @Override
+    public List<SoleCopy> soleCopies(List<Part> parts, Facts facts, NodeQueries nodeQueries) {
+      return soleCopies;
     }
 
     @Override

@@ -9,11 +9,14 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.node.ConfigurationLine;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.HostAnswer.LogEntries;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.query.ProcessHealth;
+import io.groundwork.agent.query.ServiceQuery;
 import io.groundwork.agent.query.SourceQuery;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
@@ -68,6 +71,8 @@ public class FakeSession implements Session {
   public Function<PortResults.Target, PortResults.Result> ports =
       target -> PortResults.Result.ANSWERED;
   public final Map<String, ProcessHealth> processes = new HashMap<>();
+  public List<LogEntries.Entry> log = List.of();
+  public String threadNames = "";
   public String diskContents = "";
   public Map<String, List<ConfigurationLine>> sysctlOverrides = Map.of();
   public Condition.Hardening hardening = Condition.Hardening.NONE;
@@ -104,6 +109,9 @@ public class FakeSession implements Session {
     journal.add(name + " connect");
     return this;
   }
+
+  /** Answers the search for damaged files. */
+  public volatile Function<DamagedFiles.Query, Answer> damage = query -> DamagedFiles.NONE;
 
   @Override
   public String host() {
@@ -235,6 +243,15 @@ public class FakeSession implements Session {
     }
     if (query instanceof ProcessHealth.Query asked) {
       return processes.getOrDefault(asked.unit(), new ProcessHealth(null, null, null));
+    }
+    if (query instanceof DamagedFiles.Query asked) {
+      return damage.apply(asked);
+    }
+    if (query instanceof ServiceQuery.Log) {
+      return new LogEntries(log);
+    }
+    if (query instanceof ServiceQuery.ThreadNames) {
+      return new Answer.Text(threadNames);
     }
     if (query instanceof NodeQuery.DiskUsage) {
       return new Answer.Disks(disks);

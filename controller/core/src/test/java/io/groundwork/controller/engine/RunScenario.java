@@ -62,6 +62,7 @@ public final class RunScenario {
 
   public List<String> limit = List.of();
   public List<String> only = List.of();
+  public boolean isDryRun;
   public ExitCodes exit = new ExitCodes(3);
 
   public RunScenario() {
@@ -155,7 +156,8 @@ public final class RunScenario {
   public HostStates run(Operation operation) {
     RunInputs inputs = inputs();
     RunScope scope = RunScope.of(inputs.inventory(), inputs.components().keySet(), limit, only, 8);
-    return new OperationRunner(inputs, scope, cancellation).run(operation);
+    return new OperationRunner(inputs, isDryRun ? scope.asDryRun() : scope, cancellation)
+        .run(operation);
   }
 
   /** Lets another run follow one that was cancelled. */

@@ -109,6 +109,13 @@ class ReportTest {
   }
 
   @Test
+  void aGateThatClosesInTwoPhasesGivesItsReasonOnce() {
+    Event closed =
+        new Event.GateChecked("node1", "kafka", "registered", "never", "not registered", 5, null);
+    assertThat(SharedAdvice.join(List.of(closed, closed))).containsExactly(closed);
+  }
+
+  @Test
   void aRunThatLacksOnlyAHostOutOfReachSaysThatTheOthersAreDone() {
     try (Report report = console.open(false, new RunSummary())) {
       report.add(

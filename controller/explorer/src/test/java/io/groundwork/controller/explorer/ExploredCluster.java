@@ -21,6 +21,9 @@ interface ExploredCluster {
   /** Checks messages and consumer offsets. Throws a KafkaException if Kafka does not answer. */
   void checkData();
 
+  /** Writes and reads each partition as a new client. Throws a KafkaException if that fails. */
+  void useEveryPartition();
+
   /** Checks logins, ACLs and the mirror against an inventory that this run has installed. */
   void checkClients(InventoryVersion inventory, RunResult install) throws IOException;
 

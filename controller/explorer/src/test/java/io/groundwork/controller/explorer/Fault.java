@@ -27,6 +27,20 @@ record Fault(Type type, String host, int event, @Nullable Fault second) {
     EMPTY,
     /** The broker is stopped by hand. */
     STOP,
+    /** The broker's process is suspended, until Groundwork restarts it. */
+    FREEZE,
+    /** The broker is killed, and systemd starts it again. */
+    CRASH,
+    /** The same, and the crash has emptied a file of a partition. */
+    DAMAGE,
+    /** The host boots as a clone of the next one. */
+    CLONE,
+    /** A firewall rejects new connections to the broker. */
+    REJECT,
+    /** The network drops large packets to the host, except those of SSH. */
+    MTU,
+    /** A share group reads the topic archive. The host plays no part. */
+    SHARE_GROUP,
     /** The file system with the broker's configuration is full. */
     FULL_DISK,
     FILE_EDIT,
@@ -39,6 +53,8 @@ record Fault(Type type, String host, int event, @Nullable Fault second) {
         || type == Type.WIPE
         || type == Type.UNMOUNT
         || type == Type.EMPTY
+        || type == Type.DAMAGE
+        || type == Type.CLONE
         || (second != null && second.costsReplicas());
   }
 }

@@ -20,6 +20,8 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -27,10 +29,12 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Asks a cluster with Kafka's own clients, as one user. A failure is a {@link KafkaException}. */
 final class KafkaView implements AutoCloseable {
@@ -101,6 +105,41 @@ final class KafkaView implements AutoCloseable {
               });
     }
     return content;
+  }
+
+  /**
+   * Writes a message into each partition of these topics, and reads up to it. It fills several
+   * packets, and in archive it is as old as the others.
+   */
+  void useEveryPartition() {
+    List<String> topics = ownTopics();
+    Map<String, Object> settings = new HashMap<>(connection);
+    settings.put("delivery.timeout.ms", (int) READ_TIMEOUT.toMillis());
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      topics.stream()
+          .flatMap(topic -> producer.partitionsFor(topic).stream())
+          .map(
+              each -> {
+                Duration age = Duration.ofDays(each.topic().equals("archive") ? 2 : 0);
+                long time = Instant.now().minus(age).toEpochMilli();
+                return producer.send(
+                    new ProducerRecord<>(
+                        each.topic(), each.partition(), time, "health", "x".repeat(8000)));
+              })
+          .toList()
+          .forEach(KafkaView::await);
+    }
+    read(topics, List.of());
+  }
+
+  boolean hasAssignedShareMember(String group) {
+    try {
+      return await(admin.describeShareGroups(List.of(group)).all()).get(group).members().stream()
+          .anyMatch(member -> !member.assignment().topicPartitions().isEmpty());
+    } catch (GroupIdNotFoundException notYet) {
+      return false;
+    }
   }
 
   ClusterState state() {

@@ -106,23 +106,25 @@ final class LabCluster implements ExploredCluster {
     if (fault == null) {
       return workstation.run(inventory, step.run());
     }
-    LabFaults faults = new LabFaults(lab, connections);
-    if (fault.event() == 0) {
-      faults.cause(fault);
-    }
-    RunningCommand command = workstation.start(inventory, step.run());
-    if (fault.event() > 0) {
-      if (!Workstation.reaches(command, fault.event())) {
-        return workstation.await(command, step.run(), false);
-      } else if (fault.type() == Fault.Type.KILL) {
-        command.kill();
-      } else {
+    try (LabFaults faults = new LabFaults(lab, connections)) {
+      if (fault.event() == 0) {
         faults.cause(fault);
+        HealthCheck.run(this, inventory);
       }
+      RunningCommand command = workstation.start(inventory, step.run());
+      if (fault.event() > 0) {
+        if (!Workstation.reaches(command, fault.event())) {
+          return workstation.await(command, step.run(), false);
+        } else if (fault.type() == Fault.Type.KILL) {
+          command.kill();
+        } else {
+          faults.cause(fault);
+        }
+      }
+      RunResult result = workstation.await(command, step.run(), true);
+      faults.repair(step, result);
+      return result;
     }
-    RunResult result = workstation.await(command, step.run(), true);
-    faults.repair(step, result);
-    return result;
   }
 
   /** Forgets what a command or its inventory has given up by name. */
@@ -161,6 +163,14 @@ final class LabCluster implements ExploredCluster {
   public void checkData() {
     requireSoonNone("acknowledged, and lost", () -> ledger.lostIn(read(connections, ledger)));
     System.out.println("    " + ledger + " are there");
+  }
+
+  @Override
+  public void useEveryPartition() {
+    try (KafkaView kafka = new KafkaView(connections.preferringTls())) {
+      kafka.useEveryPartition();
+    }
+    System.out.println("    a new client can use every partition");
   }
 
   @Override

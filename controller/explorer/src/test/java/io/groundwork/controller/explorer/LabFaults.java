@@ -1,12 +1,14 @@
 package io.groundwork.controller.explorer;
 
 import io.groundwork.controller.explorer.Violation.Check;
+import io.groundwork.controller.lab.ClonedHost;
 import io.groundwork.controller.lab.Lab;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Causes faults on the lab's hosts, and repairs the hardware afterwards. */
-record LabFaults(Lab lab, Connections connections) {
+final class LabFaults implements AutoCloseable {
   /** As after a boot without the disk, systemd tries to start the broker. */
   private static final String UNMOUNT =
       """
@@ -37,6 +39,32 @@ record LabFaults(Lab lab, Connections connections) {
       for dir in $(sed -n 's/^log.dirs=//p' /etc/kafka/server.properties | tr , ' '); do find "$dir" -mindepth 1 -delete; done
       """;
 
+  private static final String DAMAGE =
+      """
+      systemctl kill -s KILL kafka
+      systemctl stop kafka
+      find $(sed -n 's/^log.dirs=//p' /etc/kafka/server.properties | tr , ' ') -path '*/orders-[0-9]/partition.metadata' -exec truncate -s 0 {} ';' -quit
+      systemctl start kafka
+      """;
+
+  /** Each kind of fault has its own table. */
+  private static final String FILTER =
+      """
+      if ! command -v nft; then
+        sources=/etc/apt/sources.list.d/lab.sources
+        sed -i /^Enabled/s/no/yes/ $sources
+        apt-get -qq update
+        apt-get -qq install -y nftables
+        sed -i /^Enabled/s/yes/no/ $sources
+      fi
+      nft add table inet %1$s
+      nft add chain inet %1$s input '{type filter hook input priority 0;}'
+      nft add rule inet %1$s input iif != lo %2$s
+      """;
+
+  private static final String REJECT =
+      "tcp dport '{9092,9094,9095,9192,9194,9195}' tcp flags == syn reject with icmpx admin-prohibited";
+
   private static final String FILL =
       """
       cp -a /etc/kafka /root/files
@@ -64,6 +92,15 @@ record LabFaults(Lab lab, Connections connections) {
 
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(7);
 
+  private final Lab lab;
+  private final Connections connections;
+  private @Nullable ShareReader shareReader;
+
+  LabFaults(Lab lab, Connections connections) {
+    this.lab = lab;
+    this.connections = connections;
+  }
+
   void cause(Fault fault) {
     String host = fault.host();
     switch (fault.type()) {
@@ -74,6 +111,18 @@ record LabFaults(Lab lab, Connections connections) {
       case UNMOUNT -> lab.asRoot(host, UNMOUNT);
       case EMPTY -> lab.asRoot(host, EMPTY);
       case STOP -> lab.asRoot(host, "systemctl stop kafka");
+      case FREEZE -> lab.asRoot(host, "systemctl kill -s STOP kafka");
+      case CRASH -> lab.asRoot(host, "systemctl kill -s KILL kafka");
+      case DAMAGE -> lab.asRoot(host, DAMAGE);
+      case CLONE -> {
+        String next = LabCluster.HOSTS.get((LabCluster.HOSTS.indexOf(host) + 1) % 3);
+        new ClonedHost(lab, host).from(next).boot();
+      }
+      case REJECT -> lab.asRoot(host, FILTER.formatted(fault.type(), REJECT));
+      case MTU ->
+          lab.asRoot(
+              host, FILTER.formatted(fault.type(), "tcp dport != 22 meta length gt 1400 drop"));
+      case SHARE_GROUP -> shareReader = new ShareReader(connections.preferringTls(), "archive");
       case FULL_DISK -> lab.asRoot(host, FILL);
       case FILE_EDIT ->
           lab.asRoot(host, "echo num.replica.fetchers=2 >>/etc/kafka/server.properties");
@@ -112,7 +161,20 @@ record LabFaults(Lab lab, Connections connections) {
         }
       }
       case FULL_DISK -> lab.asRoot(host, FREE);
-      case KILL, WIPE, EMPTY, STOP, FILE_EDIT, TOPIC_EDIT -> {}
+      case REJECT, MTU -> lab.asRoot(host, "nft delete table inet " + fault.type());
+      case SHARE_GROUP -> {
+        if (step.runs("remove --topic archive") && result.exit() == 0) {
+          throw new Violation(Check.DATA, "archive was deleted while a share group read it");
+        }
+      }
+      case KILL, WIPE, EMPTY, STOP, FREEZE, CRASH, DAMAGE, CLONE, FILE_EDIT, TOPIC_EDIT -> {}
+    }
+  }
+
+  @Override
+  public void close() {
+    if (shareReader != null) {
+      shareReader.close();
     }
   }
 

@@ -58,7 +58,7 @@ record LabWorlds(Lab lab) implements Exploration.Worlds {
     if (Files.exists(savedFolder(BLANK))) {
       restore(BLANK);
     } else {
-      lab.up("5");
+      lab.up("5", "--repository");
       snapshot(BLANK);
     }
     if (world.isStandby()) {

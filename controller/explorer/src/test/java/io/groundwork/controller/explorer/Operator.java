@@ -85,6 +85,7 @@ final class Operator {
       finishFailover(step, result);
     } else {
       judge(step, result);
+      HealthCheck.run(cluster, present());
     }
     if (result.hasInvalidInventory()
         || (step.runs("install") && result.isRefusal() && condition == Condition.VERIFIED)) {

@@ -37,7 +37,12 @@ class OperatorTest {
     take(NEW_HEAP);
     assertThat(cluster.journal)
         .containsExactly(
-            "plan with 1g", "install with 1g", "plan with 1g", "verify with 1g", "clients");
+            "plan with 1g",
+            "install with 1g",
+            "plan with 1g",
+            "verify with 1g",
+            "clients",
+            "status with 1g");
   }
 
   @ParameterizedTest
@@ -54,10 +59,31 @@ class OperatorTest {
   }
 
   @Test
+  void aClientMayFailOnlyIfStatusDoes() throws Exception {
+    cluster.newClient =
+        () -> {
+          throw new KafkaException("orders-1 has no leader");
+        };
+    cluster.answer("status", 3);
+    take("run: stop --limit node1");
+    fails(Check.HEALTH, "run: start");
+  }
+
+  @Test
+  void theDataOfACloneIsGivenUpButNoTopic() {
+    String advice =
+        "{event: failed, advice: [{if: copy-unneeded, steps: [run: [rebuild, --host, node3, --lose, '%s']]}]}";
+    assertThat(ScriptedCluster.result("install", 3, advice.formatted("node2:/a,node2:/b")).advice())
+        .containsExactly("rebuild --host node3 --lose node2:/a,node2:/b");
+    assertThat(ScriptedCluster.result("install", 3, advice.formatted("orders")).advice())
+        .containsExactly("rebuild --host node3");
+  }
+
+  @Test
   void anEditThatIsNotInstalledIsNoDrift() throws Exception {
     take("edits: {kafka/heap: 1g}");
     take("run: rebalance");
-    assertThat(cluster.journal).containsExactly("rebalance with 1g");
+    assertThat(cluster.journal).containsExactly("rebalance with 1g", "status with 1g");
   }
 
   @Test
@@ -148,6 +174,7 @@ class OperatorTest {
     assertThat(cluster.journal)
         .startsWith(
             "rebuild --host node2 with 384m",
+            "status with 384m",
             "install with 384m",
             "rebuild --host node3 with 384m",
             "install with 384m");
@@ -195,6 +222,6 @@ class OperatorTest {
     cluster.answer("install", 3);
     take(NEW_HEAP);
     take("run: restart");
-    assertThat(cluster.journal).containsSequence("install with 1g", "restart with 384m");
+    assertThat(cluster.journal).containsSubsequence("install with 1g", "restart with 384m");
   }
 }

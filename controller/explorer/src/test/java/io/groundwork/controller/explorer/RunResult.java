@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 record RunResult(String arguments, int exit, List<JsonNode> events, boolean faulted) {
   static final int KILLED = 137;
 
-  /** Advice that gives nothing up, and needs no edit. */
+  /** Advice that needs no edit, and gives nothing up but the data of a clone. */
   private static final Pattern ADVICE =
       Pattern.compile(
-          "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*)*)");
+          "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*| --lose node\\d:[\\w:/,-]+)*)");
 
   /** Power and disks have returned before a recovery, so what is still missing is lost. */
   private static final Set<Premise> KNOWN =
-      Set.of(Premise.ALWAYS, Premise.DATA_LOST, Premise.REINSTALLED);
+      Set.of(Premise.ALWAYS, Premise.DATA_LOST, Premise.REINSTALLED, Premise.COPY_UNNEEDED);
 
   private Stream<JsonNode> eventsOf(String kind) {
     return events.stream().filter(event -> event.path("event").asText().equals(kind));

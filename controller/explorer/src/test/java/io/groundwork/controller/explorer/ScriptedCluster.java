@@ -19,6 +19,7 @@ final class ScriptedCluster implements ExploredCluster {
   final Set<String> hosts = new HashSet<>(Set.of("node1 process kafka = first"));
   Consumer<Step> effect = step -> {};
   Runnable dataCheck = () -> {};
+  Runnable newClient = () -> {};
 
   private final Map<String, Deque<RunResult>> answers = new HashMap<>();
 
@@ -64,6 +65,11 @@ final class ScriptedCluster implements ExploredCluster {
   @Override
   public void checkData() {
     dataCheck.run();
+  }
+
+  @Override
+  public void useEveryPartition() {
+    newClient.run();
   }
 
   @Override

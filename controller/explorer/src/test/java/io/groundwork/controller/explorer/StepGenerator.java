@@ -32,6 +32,8 @@ final class StepGenerator {
           Fault.Type.POWER,
           Fault.Type.NETWORK,
           Fault.Type.STOP,
+          Fault.Type.FREEZE,
+          Fault.Type.CRASH,
           Fault.Type.UNMOUNT,
           Fault.Type.EMPTY);
   private static final Pattern FEW_REPLICAS = Pattern.compile("(\"replicas|factor)\":[12]\\b");

@@ -16,6 +16,7 @@ final class Violation extends RuntimeException {
     ACCESS,
     CREDENTIALS,
     CONVERGENCE,
+    HEALTH,
     REFUSAL,
     RESTARTS,
     ADVICE,

@@ -26,7 +26,7 @@ record Workstation(Lab lab) {
   /** Longer than Groundwork's longest wait without progress, the 30 minutes of a rebuild. */
   private static final Duration HANG = Duration.ofMinutes(35);
 
-  private static final Set<String> WITHOUT_QUESTION = Set.of("plan", "verify", "client");
+  private static final Set<String> WITHOUT_QUESTION = Set.of("plan", "verify", "status", "client");
   private static final Pattern EVENT =
       Pattern.compile("\"outcome\":\"changed\"|\"event\":\"(gate|note)\"");
 

@@ -256,7 +256,34 @@ class ComponentValidationTest {
   @Test
   void anInvalidHeapIsRefused() {
     setting("kafka/heap", "64m");
+    setting("kafka/properties/log.cleaner.dedupe.buffer.size", "8388608");
     assertThat(problems()).containsExactly("components.kafka.heap: heap 64m is too small");
+  }
+
+  @Test
+  void aHeapMustHoldTheCleanersBuffer() {
+    setting("kafka/heap", "128m");
+    assertThat(cluster.validate().messagesWithHint())
+        .containsExactly(
+            "heap 128m is too small for the log cleaner's buffer of 128m [set at least 192m, or a smaller log.cleaner.dedupe.buffer.size under properties]");
+    setting("kafka/heap", "160m");
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .startsWith("warning at components.kafka.heap");
+    setting("kafka/heap", "192m");
+    assertThat(problems()).isEmpty();
+    setting("kafka/properties/log.cleaner.dedupe.buffer.size", "1073741824");
+    assertThat(problems()).singleElement().asString().contains("too small", "buffer of 1024m");
+  }
+
+  @Test
+  void aSmallHeapWorksWithASmallBufferOrWithoutTheCleaner() {
+    setting("kafka/heap", "128m");
+    setting("kafka/properties", "{log.cleaner.dedupe.buffer.size: 8388608}");
+    assertThat(problems()).isEmpty();
+    setting("kafka/properties", "{log.cleaner.enable: false}");
+    assertThat(problems()).isEmpty();
   }
 
   @Test

@@ -38,32 +38,32 @@ class AllDisksFullIT {
   }
 
   @Test
-  void theAdviceFreesTheDisksWithKraft() throws Exception {
-    fillAndFree(lab.kafka4Inventory());
+  void aLowerDefaultFreesTheDisksAndServingBrokersTakeTurnsWithKraft() throws Exception {
+    HostsYaml inventory = lab.kafka4Inventory();
+    ScriptedOperator operator = installAndFill(inventory);
+
+    inventory.set("/components/kafka/properties/log.retention.hours", "24");
+    operator.once("install").expectExit(0);
+    assertFreed();
+
+    write("junk", 100);
+    lab.asRoot("node1", "systemctl stop kafka");
+    for (String node : Lab.NODES) {
+      lab.asRoot(
+          node, "fallocate -l $(($(df --output=avail /data | tail -n 1) - 800))K /data/rest");
+    }
+    inventory.remove("/components/kafka/topics/junk");
+    assertThat(operator.once("remove", "--topic", "junk", "--yes").expectExit(0).out())
+        .contains("other brokers serve its partitions")
+        .doesNotContain("interrupt");
+    assertKept();
   }
 
   @Test
   void theAdviceFreesTheDisksWithZooKeeper() throws Exception {
-    fillAndFree(lab.inventory());
-  }
+    HostsYaml inventory = lab.inventory();
+    ScriptedOperator operator = installAndFill(inventory);
 
-  private void fillAndFree(HostsYaml inventory) throws Exception {
-    inventory
-        .set("/components/kafka/log_dirs", "[/data/kafka]")
-        .set(
-            "/components/kafka/topics",
-            "{logs: {partitions: 1}, junk: {partitions: 1}, kept: {partitions: 1}}");
-    for (String node : Lab.NODES) {
-      lab.asRoot(node, "mkdir -p /data; mount -t tmpfs -o size=270m,mode=755 tmpfs /data");
-      inventory.set("/hosts/" + node + "/accept", "[data-place]");
-    }
-    Groundwork.install(inventory).expectExit(0);
-    try (TopicClients clients = new TopicClients(client())) {
-      clients.write("kept", 300, Duration.ofDays(2));
-    }
-
-    fill("logs");
-    ScriptedOperator operator = new ScriptedOperator(lab, inventory, Premise.OLD_MESSAGES_UNNEEDED);
     operator.reach("install");
     assertThat(operator.journal()).contains("topics.logs.retention: 1d");
     assertFreed();
@@ -77,23 +77,42 @@ class AllDisksFullIT {
     assertFreed();
   }
 
+  /** Only the cluster knows the retention of the topic kept. */
+  private ScriptedOperator installAndFill(HostsYaml inventory) throws Exception {
+    inventory
+        .set("/components/kafka/log_dirs", "[/data/kafka]")
+        .set(
+            "/components/kafka/topics",
+            "{logs: {partitions: 1}, junk: {partitions: 1}, kept: {partitions: 1}}");
+    for (String node : Lab.NODES) {
+      lab.asRoot(node, "mkdir -p /data; mount -t tmpfs -o size=270m,mode=755 tmpfs /data");
+      inventory.set("/hosts/" + node + "/accept", "[data-place]");
+    }
+    Groundwork.install(inventory).expectExit(0);
+    try (TopicClients clients = new TopicClients(client())) {
+      clients.write("kept", 300, Duration.ofDays(2));
+      clients.set("kept", "retention.ms", Long.toString(Duration.ofDays(7).toMillis()));
+    }
+    fill("logs");
+    return new ScriptedOperator(lab, inventory, Premise.OLD_MESSAGES_UNNEEDED);
+  }
+
+  /** Writes messages of 900 kB that are two days old. */
+  private void write(String topic, int count) throws ExecutionException, InterruptedException {
+    long time = Instant.now().minus(Duration.ofDays(2)).toEpochMilli();
+    try (var producer =
+        new KafkaProducer<>(client(), new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (int sent = 0; sent < count; sent++) {
+        producer.send(new ProducerRecord<>(topic, 0, time, null, new byte[900_000])).get();
+      }
+    }
+  }
+
   /**
    * Writes until Kafka refuses. The followers lack the last batch, so other files take that room.
    */
   private void fill(String topic) {
-    long time = Instant.now().minus(Duration.ofDays(2)).toEpochMilli();
-    try (var producer =
-        new KafkaProducer<>(client(), new ByteArraySerializer(), new ByteArraySerializer())) {
-      assertThatThrownBy(
-              () -> {
-                for (int sent = 0; sent < 1000; sent++) {
-                  producer
-                      .send(new ProducerRecord<>(topic, 0, time, null, new byte[900_000]))
-                      .get();
-                }
-              })
-          .isInstanceOf(ExecutionException.class);
-    }
+    assertThatThrownBy(() -> write(topic, 1000)).isInstanceOf(ExecutionException.class);
     for (String node : Lab.NODES) {
       lab.asRoot(
           node,
@@ -107,6 +126,10 @@ class AllDisksFullIT {
           node,
           "test $(df --output=avail /data | tail -n 1) -gt 200000 && test -s /data/kafka/groundwork-reserve.2");
     }
+    assertKept();
+  }
+
+  private void assertKept() throws Exception {
     try (TopicClients clients = new TopicClients(client())) {
       clients.assertKept("kept", 300);
       TopicPartition kept = new TopicPartition("kept", 0);

@@ -90,7 +90,7 @@ final class DamagedLab extends DamagedHosts implements AutoCloseable {
               stop
                   + "cd "
                   + DATA
-                  + "; for size in 1G 32M 1M 32K; do while fallocate -l $size filler$((++n)); do :; done; done");
+                  + "; n=0; for size in 1G 32M 1M 32K; do while fallocate -l $size filler$((++n)); do :; done; done");
       case DISK_DEAD -> {
         lab.asRoot(host, stop);
         disks.get(host).die();
@@ -101,6 +101,7 @@ final class DamagedLab extends DamagedHosts implements AutoCloseable {
                     .exit())
             .isNotZero();
       }
+      default -> throw new AssertionError("the lab's voters have no disk of their own: " + damage);
     }
   }
 

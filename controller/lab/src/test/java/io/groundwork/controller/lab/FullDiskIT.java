@@ -42,6 +42,8 @@ class FullDiskIT {
             .remove("/hosts/node3")
             .set("/hosts/node1/accept", "[data-place]") // Its small disk is a tmpfs.
             .set("/components/kafka/log_dirs", "[/var/lib/kafka, /data/2]")
+            .set("/components/kafka/properties/metadata.log.dir", "/meta/broker")
+            .set("/components/kafka-controller/properties/metadata.log.dir", "/meta/controller")
             .set("/components/kafka/unprotected", "[logs, junk]")
             .set(
                 TOPICS,
@@ -57,7 +59,21 @@ class FullDiskIT {
     aTopicIsGivenUp();
     theOldestSegmentsAreGivenUp();
 
-    run(0, "verify");
+    noDataOutlivesTheCluster();
+  }
+
+  private void noDataOutlivesTheCluster() {
+    inventory.set("/components/kafka/log_dirs", "[/var/lib/kafka]");
+    run(0, "install");
+    String search =
+        "find /data /meta /var/lib -name meta.properties -o -name '__cluster_metadata-0'";
+    assertThat(lab.asRoot("node1", search))
+        .contains(
+            "/data/2/meta.properties", "/meta/broker/__cluster", "/meta/controller/__cluster");
+
+    run(0, "reset", "--delete-data", inventory.get("/cluster"), "--yes");
+
+    assertThat(lab.asRoot("node1", search)).isBlank();
   }
 
   private void aTopicIsGivenUp() {

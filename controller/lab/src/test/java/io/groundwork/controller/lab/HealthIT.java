@@ -1,12 +1,20 @@
 package io.groundwork.controller.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.KafkaLoad;
+import io.groundwork.controller.load.LoadSettings;
+import io.groundwork.controller.report.StatusLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -29,6 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 class HealthIT {
   private static final String BROKER = "$(systemctl show -p MainPID --value kafka)";
   private final Lab lab;
+  private HostsYaml inventory;
 
   HealthIT(Lab lab) {
     this.lab = lab;
@@ -37,9 +46,21 @@ class HealthIT {
   @BeforeAll
   void install() throws InterruptedException {
     lab.up("3", "--repository");
+    String exporter = LoopDisks.here("$0", Lab.sources().resolve("vagrant/node-exporter/pack"));
+    inventory =
+        lab.kafka4Inventory()
+            .set("/hosts/node2/roles", "[kafka, kafka-controller, node-exporter]")
+            .set("/components/node-exporter/archive", exporter)
+            .set(
+                "/components/node-exporter/version",
+                exporter.replaceAll(".*node_exporter-|\\.linux.*", ""))
+            .set(
+                "/components/metrics/jmx_agent/file",
+                ConnectWorkers.artifact("io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1")
+                    .toString());
     run(0, "install");
     KafkaLoad.fill(lab.brokers(), LabState.TOPIC);
-    lab.asRoot("node1", "apt-get -qq update; apt-get -qq install -y nftables");
+    lab.asRoot("node2", "apt-get -qq update; apt-get -qq install -y nftables");
   }
 
   /** Ends the faults that a failed test has left. */
@@ -57,8 +78,7 @@ class HealthIT {
     CommandOutput output =
         Groundwork.run(
             Stream.concat(
-                    Stream.of(command.split(" ")),
-                    Stream.of("-i", lab.kafka4Inventory().write().toString()))
+                    Stream.of(command.split(" ")), Stream.of("-i", inventory.write().toString()))
                 .toArray(String[]::new));
     System.out.println(output.out());
     return output.expectExit(exit).out();
@@ -92,27 +112,176 @@ class HealthIT {
   }
 
   @Test
-  void rejectedConnectionsAndLostPacketsAreNamed() {
+  void aBusyClusterRaisesNoAlarm() throws Exception {
+    LoadSettings heavy = new LoadSettings("busy", 6, 500, 4000, Duration.ofMinutes(10));
+    try (KafkaLoad load = KafkaLoad.start(lab.brokers(), heavy)) {
+      for (int look = 0; look < 6; look++) {
+        String status = run(0, "status");
+        // A crash of another test is told for a week.
+        int crashes = status.split(" crashed · ", -1).length - 1;
+        assertThat(status)
+            .containsPattern("(?m)^" + StatusLine.verdict(0, crashes) + "(?!, [0-9]+ warning)");
+      }
+      load.requireRunning();
+    }
+  }
 
+  @Test
+  void rejectedConnectionsAndLostPacketsAreNamed() throws Exception {
     filter("tcp dport 9092 tcp flags == syn reject with icmpx admin-prohibited");
     assertThat(run(3, "status"))
-        .contains("node1 connection · new connections to port 9092 from node2, node3: rejected");
+        .contains("node2 connection · new connections to port 9092 from node1, node3: rejected");
 
-    filter("tcp dport != 22 meta length gt 1400 drop");
-    assertThat(run(3, "check"))
-        .contains("node1 · mtu", "from node2, node3")
-        .doesNotContain("node2 · mtu");
-    assertThat(run(3, "status")).contains("node1 mtu");
-
-    lab.asRoot("node1", "nft flush ruleset");
+    lab.asRoot("node2", "nft flush ruleset");
+    try (ClusterReplicas cluster = new ClusterReplicas(lab)) {
+      create(cluster, "wide", 0, 1, 2);
+      filter("tcp dport != 22 meta length gt 1400 drop");
+      // It ends when the leader has given up waiting for node2.
+      FutureTask<Void> writing =
+          new FutureTask<>(
+              () -> {
+                cluster.append("wide", 3);
+                return null;
+              });
+      new Thread(writing).start();
+      assertThat(new ScriptedOperator(lab, inventory).once("check").expectExit(3).events("finding"))
+          .filteredOn(each -> each.path("check").asText().equals("mtu"))
+          .extracting(each -> each.path("host").asText())
+          .containsExactly("node2");
+      assertThat(run(3, "status")).contains("node2 mtu");
+      ClusterReplicas.get(writing);
+    }
+    RunningCommand waiting =
+        Groundwork.start("rebalance", "--yes", "-i", inventory.write().toString());
+    try {
+      Pattern why = Pattern.compile("node2 · stalled · .* large packets do not arrive");
+      assertTimeoutPreemptively(Duration.ofSeconds(75), () -> waiting.awaitOutput(why));
+      lab.asRoot("node2", "nft flush ruleset");
+      waiting.await(Duration.ofMinutes(2)).expectExit(0);
+    } finally {
+      System.out.println(waiting.outputSoFar());
+      waiting.kill();
+    }
     run(0, "verify");
-    assertThat(lab.asRoot("node1", "journalctl -u kafka -u kafka-controller"))
+    assertThat(lab.asRoot("node2", "journalctl -u kafka -u kafka-controller"))
         .doesNotContain("InvalidReceiveException", "Unexpected error from");
+  }
+
+  @Test
+  void aDamagedCopyOnTheLeaderEndsTheWaitAndIsReplaced() throws Exception {
+    try (ClusterReplicas cluster = new ClusterReplicas(lab)) {
+      create(cluster, "orders", 0, 1, 2);
+      cluster.append("orders", 30);
+      damage("node1", "orders-0", 200);
+      lab.asRoot("node2", "systemctl stop kafka; mv /var/lib/kafka /root/dead");
+
+      String[] why = {
+        "Why: node2",
+        "orders-0 on its leader node1 is damaged",
+        "rebuild --host node1 --replica orders-0"
+      };
+      assertThat(run(3, "rebuild --host node2 --yes")).contains(why);
+      assertThat(run(3, "verify")).contains(why);
+
+      run(0, "rebuild --host node1 --replica orders-0");
+      run(0, "rebuild --host node2 --yes");
+      run(0, "verify");
+      assertThat(lab.asRoot("node1", "cat /var/lib/kafka/orders-0/*.log | grep -ac XXXX || true"))
+          .isEqualToIgnoringWhitespace("0");
+      cluster.assertMessages("orders", 30);
+    }
+  }
+
+  @Test
+  void aThrottleThatHoldsAReplicaBackIsNamed() throws Exception {
+    try (ClusterReplicas cluster = new ClusterReplicas(lab)) {
+      create(cluster, "slow", 0, 2);
+      cluster.append("slow", 2000);
+      cluster.set(ClusterReplicas.topic("slow"), "follower.replication.throttled.replicas", "*");
+      cluster.set(ClusterReplicas.broker(1), "follower.replication.throttled.rate", "1000");
+      var wider = Optional.of(new NewPartitionReassignment(List.of(0, 2, 1)));
+      ClusterReplicas.get(
+          cluster
+              .admin
+              .alterPartitionReassignments(Map.of(new TopicPartition("slow", 0), wider))
+              .all());
+
+      String verify = run(3, "verify");
+      assertThat(verify)
+          .contains("Why: node2", "node2 has follower.replication.throttled.rate=1000");
+      String command = verify.replaceFirst("(?s).*run \"(.*)\" as root on node2.*", "$1");
+      lab.asRoot("node2", "bash -lc '" + command + "'");
+      run(0, "verify");
+    }
+  }
+
+  /** The rules for the metrics are those of an older release at first. */
+  @Test
+  void aPartitionThatTheCleanerHasGivenUpIsToldUntilItsCopyIsReplaced() throws Exception {
+    try (ClusterReplicas cluster = new ClusterReplicas(lab)) {
+      create(cluster, "keys", 0, 1, 2);
+      cluster.set(ClusterReplicas.topic("keys"), "segment.bytes", "1048576");
+      cluster.append("keys", 250);
+      // The cleaner checks no checksum, so this hits the length of the first record.
+      damage("node2", "keys-0", 61);
+      cluster.set(ClusterReplicas.topic("keys"), "cleanup.policy", "compact");
+    }
+    lab.asRoot(
+        "node2", FaultScenario.waitUntil("grep -q 'as uncleanable' /var/log/kafka/server.log"));
+    lab.asRoot(
+        "node2",
+        "systemctl disable kafka; sed -i /LogCleaner/d /etc/kafka/metrics.yaml /var/lib/groundwork/started/kafka.service/etc/kafka/metrics.yaml; echo "
+            + BROKER
+            + " > /root/pid");
+    assertThat(metrics(7071)).doesNotContain("kafka_uncleanable");
+    assertThat(lab.asRoot("node2", "cat /proc/" + BROKER + "/task/*/comm 2>&1 || true"))
+        .contains("kafka-log-clean", "kafka-scheduler");
+
+    String advice = "rebuild --host node2 --replica keys-0";
+    assertThat(run(0, "status"))
+        .contains(
+            "node2 log-cleaner · the log cleaner gave up keys-0",
+            advice,
+            "kafka.service is not enabled");
+    run(0, "install");
+    lab.asRoot("node2", "[ $(cat /root/pid) = " + BROKER + " ]");
+    assertThat(metrics(7071))
+        .contains(
+            "kafka_uncleanable_partitions{directory=\"/var/lib/kafka\"} 1",
+            "kafka_logcleaner_deadthreadcount 0");
+
+    run(0, advice);
+    assertThat(run(0, "verify")).doesNotContain("log-cleaner", "not-as-installed");
+  }
+
+  private static void create(ClusterReplicas cluster, String topic, Integer... brokers)
+      throws Exception {
+    ClusterReplicas.get(
+        cluster
+            .admin
+            .createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(brokers)))))
+            .all());
+  }
+
+  private void damage(String node, String partition, int position) {
+    lab.asRoot(
+        node,
+        "printf XXXX | dd of=/var/lib/kafka/"
+            + partition
+            + "/00000000000000000000.log bs=1 conv=notrunc seek="
+            + position);
+  }
+
+  private String metrics(int port) {
+    return lab.asRoot(
+        "node2",
+        "exec 3<>/dev/tcp/node2/%d; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; grep -E '^(kafka_|node_systemd)' <&3"
+            .formatted(port));
   }
 
   private void filter(String rule) {
     lab.asRoot(
-        "node1",
+        "node2",
         "nft flush ruleset; nft add table inet t; nft add chain inet t i '{type filter hook input priority 0;}'; nft add rule inet t i iif != lo "
             + rule);
   }
@@ -122,6 +291,8 @@ class HealthIT {
     lab.asRoot("node2", "pid=" + BROKER + "; kill -KILL $pid; tail --pid $pid -f /dev/null");
     lab.awaitPort(lab.brokers().get(1));
     assertThat(run(0, "verify")).contains("kafka.service crashed at", "SIGKILL");
+    String restarts = "node_systemd_service_restart_total{name=\"kafka.service\"} ";
+    assertThat(metrics(9100)).contains(restarts + 1);
     run(0, "rebalance --yes");
 
     lab.asRoot(
@@ -131,10 +302,18 @@ class HealthIT {
             + "; n=$(($(ls /proc/$pid/fd | wc -l) + 20)); setpriv --reuid kafka --regid kafka --clear-groups prlimit --pid $pid --nofile=$n:; kill -STOP $pid");
     String advice = "restart --only kafka --limit node2";
     assertThat(run(3, "status"))
-        .contains("node2 frozen", advice, "node2 crashed", "file descriptors")
+        .contains(
+            "node2 frozen",
+            advice,
+            "node2 crashed",
+            "file descriptors",
+            "kafka · members · 2 of 3 running")
         .doesNotContain("firewall");
+    assertThat(run(3, "verify"))
+        .containsPattern("Why: node2 · kafka.service runs, but does not answer.*" + advice);
     run(0, advice);
-    assertThat(run(0, "status")).doesNotContain("crashed", "file descriptors");
+    assertThat(run(0, "status")).doesNotContain("kafka · node2 crashed", "file descriptors");
+    assertThat(metrics(9100)).contains(restarts + 0);
   }
 
   /** A FUSE mount hangs while its server reads no request, and fails once that has ended. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @OnLab(LabState.BARE)
 class MissingPartitionsIT {
   private static final String ALONE = "alone";
+  private static final String SHARED = "shared";
   private static final int MESSAGES = 300;
   private final Lab lab;
 
@@ -27,7 +28,8 @@ class MissingPartitionsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"INSTALLED", "KAFKA_4"})
-  void aBrokerWaitsForTheEndOfARestore(LabState state) throws Exception {
+  void aBrokerWaitsForTheEndOfARestoreAndAnOldOneTruncatesNoReplica(LabState state)
+      throws Exception {
     lab.restore(state);
 
     fill();
@@ -49,8 +51,45 @@ class MissingPartitionsIT {
         "node2", "cp -a /backup/. /var/lib/kafka; truncate -s 99999 /var/lib/kafka/alone-0/*.log");
     operator.reach("start");
 
-    assertThat(operator.journal()).contains("lack partitions of broker 1: alone-0\"");
+    assertThat(operator.journal()).contains("partitions of broker 1: alone-0\"");
     assertKept();
+
+    stopWithNode2Last();
+    anUncleanElectionThatOnlyTheClusterKnowsOfIsRefused(operator);
+    theOldBackupIsGivenUpByName(state);
+  }
+
+  /** Of the other replicas of {@link #SHARED}, only the last one has all messages. */
+  private void stopWithNode2Last() throws Exception {
+    try (TopicClients clients = clients()) {
+      clients.write(ALONE, MESSAGES, Duration.ZERO);
+      lab.asRoot("node1", "systemctl stop kafka");
+      clients.write(SHARED, MESSAGES, Duration.ZERO);
+    }
+    lab.asRoot("node3", "systemctl stop kafka");
+    lab.asRoot("node2", "systemctl stop kafka; find /var/lib/kafka -mindepth 1 -delete");
+  }
+
+  private void anUncleanElectionThatOnlyTheClusterKnowsOfIsRefused(ScriptedOperator operator) {
+    assertThat(operator.once("start").expectExit(3).out()).contains("is in force for risky");
+  }
+
+  private void theOldBackupIsGivenUpByName(LabState state) throws Exception {
+    List.of("node1", "node3").forEach(node -> lab.asRoot(node, "systemctl start kafka"));
+    lab.asRoot(
+        "node2", "cp -a /backup/. /var/lib/kafka; if systemctl start kafka; then exit 1; fi");
+    lab.awaitPort(lab.brokers().get(0));
+    lab.awaitPort(lab.brokers().get(2));
+    ScriptedOperator operator =
+        new ScriptedOperator(lab, state.inventory(lab), Premise.DATA_LOST, Premise.LOSS_ACCEPTED);
+
+    operator.reach("start");
+
+    assertThat(operator.journal()).containsPattern("--lose alone,.*shared: exit 0");
+    try (TopicClients clients = clients()) {
+      clients.assertKept(SHARED, 2 * MESSAGES);
+      clients.assertKept(ALONE, MESSAGES);
+    }
   }
 
   @ParameterizedTest
@@ -84,10 +123,15 @@ class MissingPartitionsIT {
           .createTopics(
               List.of(
                   new NewTopic(ALONE, Map.of(0, List.of(1)))
-                      .configs(Map.of("min.insync.replicas", "1"))))
+                      .configs(Map.of("min.insync.replicas", "1")),
+                  new NewTopic(SHARED, Map.of(0, List.of(1, 0, 2)))
+                      .configs(Map.of("min.insync.replicas", "1")),
+                  new NewTopic("risky", Map.of(0, List.of(1, 0)))
+                      .configs(Map.of("unclean.leader.election.enable", "true"))))
           .all()
           .get();
       clients.write(LabState.TOPIC, MESSAGES, Duration.ZERO);
+      clients.write(SHARED, MESSAGES, Duration.ZERO);
       clients.write(ALONE, MESSAGES, Duration.ZERO);
     }
   }

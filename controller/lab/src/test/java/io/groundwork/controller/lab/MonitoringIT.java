@@ -56,12 +56,17 @@ class MonitoringIT {
         this::twoDisksDie,
         this::zooKeeperWaitsForItsQuorum);
     prod.awaitEnd("ServiceRestarted");
-    // Only a fault of Kafka leaves a transaction open beyond its timeout.
+    // Only a fault of Kafka leaves a transaction open beyond its timeout. For the others, HealthIT
+    // reads the metrics, and AlertRulesIT tests the rules.
+    List<String> elsewhere =
+        List.of(
+            "KafkaTransactionHangs",
+            "ServiceCrashed",
+            "KafkaPartitionsUncleanable",
+            "KafkaCleanerDead");
     assertThat(Stream.concat(prod.ended().stream(), standby.ended().stream()))
         .hasSameElementsAs(
-            standby.alertNames().stream()
-                .filter(name -> !name.equals("KafkaTransactionHangs"))
-                .toList());
+            standby.alertNames().stream().filter(name -> !elsewhere.contains(name)).toList());
     // Firefox asks for an icon by itself, which the policy of the page forbids.
     assertThat(tab.console()).allMatch(message -> message.contains("/favicon.ico"));
   }

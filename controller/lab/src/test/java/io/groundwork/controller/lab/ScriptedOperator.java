@@ -24,6 +24,7 @@ final class ScriptedOperator extends AdviceFollower {
   private final HostsYaml inventory;
   private final Set<Premise> known;
   private final Map<HostTask, String> scripts = new EnumMap<>(HostTask.class);
+  private Duration limit = Duration.ofMinutes(8);
 
   ScriptedOperator(Lab lab, HostsYaml inventory, Premise... known) {
     this.lab = lab;
@@ -36,11 +37,17 @@ final class ScriptedOperator extends AdviceFollower {
     return this;
   }
 
+  /** Fails if a command takes longer. */
+  ScriptedOperator within(Duration most) {
+    limit = most;
+    return this;
+  }
+
   /** Runs one command with JSON output. */
   CommandOutput once(String... command) {
     Stream<String> options = Stream.of("-i", inventory.write().toString(), "--output", "json");
     return Groundwork.start(Stream.concat(Stream.of(command), options).toArray(String[]::new))
-        .await(Duration.ofMinutes(8));
+        .await(limit);
   }
 
   @Override
@@ -55,7 +62,14 @@ final class ScriptedOperator extends AdviceFollower {
                         || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
-    System.out.println(command + ": exit " + output.exit() + "\n" + problems);
+    System.out.println(
+        command
+            + ": exit "
+            + output.exit()
+            + " after "
+            + output.millis() / 1000
+            + " s\n"
+            + problems);
     return new Ending(
         command,
         output.exit(),
@@ -74,9 +88,11 @@ final class ScriptedOperator extends AdviceFollower {
   protected void carryOut(AdviceStep.OnHost step) {
     lab.asRoot(
         step.host(),
-        step.task() == HostTask.STOP_UNIT
-            ? "systemctl stop " + step.subject()
-            : Objects.requireNonNull(scripts.get(step.task()), this::journal));
+        switch (step.task()) {
+          case STOP_UNIT -> "systemctl stop " + step.subject();
+          case RUN_AS_ROOT -> step.subject();
+          default -> Objects.requireNonNull(scripts.get(step.task()), this::journal);
+        });
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
+import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.console.ClusterPicture;
@@ -112,10 +113,7 @@ record MachineReading(
   }
 
   ClusterPicture picture() {
-    List<StatusLine> all = new ArrayList<>(lines);
-    if (results != null) {
-      all.addAll(results.answers().lines());
-    }
+    List<StatusLine> all = results == null ? lines : results.answers().after(lines);
     List<MachineCard> machines =
         cards.stream().map(card -> card.with(processes(card), bars(card))).toList();
     return new ClusterPicture(at, results == null ? null : results.at(), all, machines, failures);
@@ -126,7 +124,15 @@ record MachineReading(
       return card.processes();
     }
     List<ProcessRow> processes = new ArrayList<>();
-    for (ProcessRow process : card.processes()) {
+    for (ProcessRow seen : card.processes()) {
+      boolean isOut =
+          results.answers().lines().stream()
+              .filter(
+                  line ->
+                      card.name().equals(line.host()) && line.component().equals(seen.component()))
+              .anyMatch(line -> MemberHealth.isOutage(line.subject()));
+      ProcessRow process =
+          isOut ? new ProcessRow(seen.component(), seen.id(), seen.version(), Presence.AWAY) : seen;
       boolean isLeader =
           card.name().equals(results.leaders().get(process.component()))
               && process.presence() != Presence.AWAY;

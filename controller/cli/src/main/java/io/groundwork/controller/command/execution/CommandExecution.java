@@ -156,6 +156,9 @@ public final class CommandExecution {
             options.limit,
             options.only,
             options.forks);
+    if (commandKind == CommandKind.PLAN || commandKind == CommandKind.PLAN_OVERVIEW) {
+      scope = scope.asDryRun();
+    }
     RunInputs runInputs =
         RunFactory.createRunInputs(
             inventory, componentRegistry, report, run, tcpTimeout(), offeredJdks);

@@ -19,10 +19,18 @@ record OtherMembers(RunContext context, PlanContext hosts, String rebuilt) {
 
   /** Aborts the run if a gate stays closed, with the commands that start what is stopped. */
   void require(List<MemberRecovery> recoveries) {
+    require(recoveries, List.of());
+  }
+
+  /**
+   * @param ifRefused further ways forward, which are reported only with a refusal
+   */
+  void require(List<MemberRecovery> recoveries, List<Event.Finding> ifRefused) {
     List<Gate> gates = recoveries.stream().flatMap(each -> each.repairGates().stream()).toList();
     if (new GateRunner(context).findClosedGates(gates).isEmpty()) {
       return;
     }
+    context.report(ifRefused);
     // The quorum may need the host's own member, if that has its data.
     List<AdviceStep> steps =
         new ArrayList<>(

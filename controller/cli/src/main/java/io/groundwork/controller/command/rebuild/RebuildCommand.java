@@ -17,13 +17,16 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "rebuild",
     description = {
-      "Brings a reinstalled machine back into its cluster.",
+      "Brings a reinstalled, cloned or damaged machine back.",
       "",
       "The host keeps its old ids, and its data if the disk survived. rebuild first checks that"
           + " the cluster can do without the host. It accepts the new host key only if you give"
           + " the fingerprint that you read on the machine itself. It finishes when all"
           + " partitions are in sync again. It changes no other host, except that the members of an"
           + " encrypted cluster restart to lock out the old key.",
+      "",
+      "If a member has damaged files, rebuild stops it, and sets the damaged part aside once the"
+          + " other members are proved to have the data.",
       "",
       "With components.security, it then locks the machine's old key out: all members restart twice,"
           + " one at a time. If that is not safe now, it says that the key is still valid."
@@ -73,6 +76,14 @@ public final class RebuildCommand implements Callable<Integer> {
   private Set<String> ignoredDisks = Set.of();
 
   @Option(
+      names = "--replica",
+      paramLabel = "PARTITION",
+      description =
+          "Only replace the running broker's damaged copy of this partition, such as orders-2, by"
+              + " one from a replica that is in sync.")
+  private @Nullable String replica;
+
+  @Option(
       names = "--dry-run",
       description = "Show the plan and change nothing. Exit code 2 if something would change.")
   private boolean dryRun;
@@ -80,7 +91,7 @@ public final class RebuildCommand implements Callable<Integer> {
   @Option(
       names = "--yes",
       description =
-          "Do not ask if the host gets edits that the others do not have yet. Scripts without a terminal are not asked.")
+          "Do not ask if the host gets edits that the others do not have yet, or loses a replica. Scripts without a terminal are not asked.")
   private boolean yes;
 
   @Override
@@ -95,6 +106,13 @@ public final class RebuildCommand implements Callable<Integer> {
     }
     UserConsent consent =
         TerminalPrompt.consentAtTerminal(yes || options.output != GlobalOptions.Output.text);
+    if (replica != null) {
+      return fingerprint == null && lose.isEmpty() && ignoredDisks.isEmpty()
+          ? commandExecution.run(new ReplicaOperation(host, replica, dryRun, consent))
+          : commandExecution.refuse(
+              "--replica does not go with --host-key, --lose or --ignore-disk",
+              "Rebuild the host first, without --replica.");
+    }
     return commandExecution.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(

@@ -15,13 +15,13 @@ import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.GateTimeout;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
-import io.groundwork.controller.engine.gate.LiveVerification;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
 final class RebuildHost {
@@ -50,6 +49,8 @@ final class RebuildHost {
   private final RebuildOptions options;
 
   private boolean isInRound;
+  private HostDamage damage = HostDamage.NONE;
+  private boolean isConfirmed;
 
   /**
    * @param context a context whose inventory contains the host's ids
@@ -70,6 +71,12 @@ final class RebuildHost {
     return this;
   }
 
+  /** Sets these damaged parts aside first. The facts that it is run with must lack them. */
+  RebuildHost repairing(HostDamage found) {
+    damage = found;
+    return this;
+  }
+
   void run(ChangeReview review, Map<String, Facts> facts) {
     PlanContext hosts = new Preflight(context).prepareRepair(inOrder(facts));
     if (!hosts.facts().containsKey(host.name())) {
@@ -86,18 +93,26 @@ final class RebuildHost {
                 new Rebuild(
                     new Planner(context).plan(phases(hosts), hosts),
                     !options.acceptedLosses().isEmpty(),
-                    isInRound || recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
+                    isInRound
+                        || !damage.members().isEmpty()
+                        || recoveries.stream().anyMatch(r -> r.isAway(hosts.facts(host)))));
     ClusterPlan plan = rebuild.plan();
     PlanContext planContext = plan.planContext();
     planContext.facts().keySet().stream()
         .filter(name -> !name.equals(host.name()))
         .forEach(context.hostOutcomes()::markComplete);
+    if (!damage.members().isEmpty()) {
+      repairFirst(review, planContext);
+      return;
+    }
     LostDirectories lost = LostDirectories.of(context, planContext, host, rebuild.isEmpty());
     if (rebuild.isEmpty() && !lost.needsConsent()) {
       context.stopAtError(lost.whileInUse());
-      verifyUnchanged(
+      ClusterPlan whole =
           new FormerMembership(context, planContext, host, List.of())
-              .withRegistration(plan, recoveries));
+              .withRegistration(plan, recoveries);
+      GateRunner gates = new GateRunner(context, whole.phaseList()).withTimeouts(this::timeout);
+      new RunningHost(context, host.name(), whole, gates).verify();
       if (!options.dryRun()) {
         review.confirm(options.consent());
         new KeyRetirement(new StageControl(context)).lockOut(planContext);
@@ -126,7 +141,8 @@ final class RebuildHost {
           new OtherDisks(context, planContext, host).findings(options.acceptedLosses()));
     }
     context.stopAtError(lost.findings(options.acceptedLosses()));
-    List<String> question = PendingEdits.announce(context, planContext, host.name());
+    List<String> question =
+        isConfirmed ? List.of() : PendingEdits.announce(context, planContext, host.name());
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
     FormerMembership former = new FormerMembership(context, planContext, host, away);
@@ -136,7 +152,7 @@ final class RebuildHost {
       requireLossesAccepted(away, planContext);
       return;
     }
-    review.confirm(options.consent(), question);
+    review.confirm(isConfirmed ? UserConsent.GIVEN : options.consent(), question);
     if (former.cleanUp()) {
       run(review, new Preflight(context).refreshFacts(planContext));
       return;
@@ -161,6 +177,23 @@ final class RebuildHost {
       keys.lockOut();
       new LiveCheckRunner(context).reportFailedTasks(planContext);
     }
+  }
+
+  /** Sets the damaged parts aside, and begins again with what is left. */
+  private void repairFirst(ChangeReview review, PlanContext before) {
+    FileRepair repair =
+        new FileRepair(context, before, host, damage, recoveries, options.acceptedLosses());
+    repair.review();
+    List<String> question = PendingEdits.announce(context, before, host.name());
+    if (options.dryRun()) {
+      repair.report();
+      return;
+    }
+    review.confirm(options.consent(), question);
+    isConfirmed = true;
+    repair.run();
+    damage = HostDamage.NONE;
+    run(review, new Preflight(context).refreshFacts(before));
   }
 
   /** Mounts the inventory's disks that have a file system, and begins again with their data. */
@@ -226,29 +259,6 @@ final class RebuildHost {
         .map(memberRecovery -> memberRecovery.bytesToCopy(nodeQueries))
         .findFirst()
         .orElse(OptionalLong.empty());
-  }
-
-  private void verifyUnchanged(ClusterPlan plan) {
-    if (plan.hasDrift()) {
-      plan.report(context, true);
-      throw context.refuse(
-          host.name(),
-          "not rebuilt",
-          "its services are running, so it needs no rebuild, but it differs from the inventory",
-          "Nothing was changed. Run: groundwork install --limit "
-              + plan.itemsByHost().keySet().stream()
-                  .filter(plan::hasDrift)
-                  .sorted()
-                  .collect(Collectors.joining(",")));
-    }
-    note("nothing to do: the machine was not reinstalled, or it has already been rebuilt");
-    List<Gate> closed =
-        new LiveVerification(new GateRunner(context, plan.phaseList()).withTimeouts(this::timeout))
-            .checkReadOnly(plan.phaseList());
-    if (!closed.isEmpty()) {
-      throw new RunAbortedException("a gate is closed");
-    }
-    context.hostOutcomes().markComplete(host.name());
   }
 
   /** Aborts the run if data would be lost that the user has not given up by name. */

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.baseline.Baseline;
 import io.groundwork.controller.engine.ClusterMembers;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -12,6 +13,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings a reinstalled machine back into its cluster: checks that the other members can give it its
  * data, accepts its new host key on proof, restores its old ids, keeps the data that survived, and
- * waits until the rest has been copied. The other hosts change only to lock its old key out.
+ * waits until the rest has been copied. Damaged files are set aside first. The other hosts change
+ * only to lock its old key out.
  *
  * <p>The new host key is accepted, and the machine is logged in to, only after the checks of the
  * other members have passed. Nothing on the machine changes while data that only it had would be
@@ -97,6 +100,12 @@ public final class RebuildOperation implements Operation {
     PendingStages steps = new PendingStages(context.withInventory(others), rest);
     Optional<HostKeys.Key> fresh = proof.accepted(compared);
     if (fresh.isPresent()) {
+      Optional<Event.Failed> together =
+          new ReinstalledMajority(context, rest, host, keys).refusal();
+      if (together.isPresent() && !options.dryRun()) {
+        accept(context, host, fresh.get());
+      }
+      together.ifPresent(context::refuse);
       requireNotBlocked(context, rest);
       steps.requireRebuildable(Facts.NONE);
       FormerMembership.requireRecoverable(
@@ -112,8 +121,14 @@ public final class RebuildOperation implements Operation {
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
+    if (!CopyCleanup.clearIfCopy(context, review, host, facts, options)) {
+      return;
+    }
+    Facts found = facts.getOrDefault(name, Facts.NONE);
+    HostDamage damage = HostDamage.find(context, host, found);
+    Facts own = damage.without(found);
+    facts.put(name, own);
     if (fresh.isEmpty()) {
-      Facts own = facts.getOrDefault(name, Facts.NONE);
       steps.requireRebuildable(own);
       FormerMembership.requireRecoverable(context, name, recoveries(context, all, rest, host), own);
     }
@@ -123,6 +138,7 @@ public final class RebuildOperation implements Operation {
             known,
             recoveries(context, all, rest, known),
             options)
+        .repairing(damage)
         .run(review, facts);
   }
 
@@ -165,7 +181,13 @@ public final class RebuildOperation implements Operation {
 
   private Map<String, Facts> own(RunContext context, Inventory all) {
     PlanContext reached = connect(context, all.filter(host -> host.name().equals(name)));
-    if (reached.facts().isEmpty()) {
+    Set<String> unreadable = new UnreadableParts(context, reached).on(name);
+    // A machine without its members, disks or firewall would not be back in its cluster.
+    if (reached.facts().isEmpty()
+        || unreadable.contains(Baseline.NAME)
+        || unreadable.stream()
+            .map(context.runInputs().components()::get)
+            .anyMatch(ClusteredComponent.class::isInstance)) {
       throw new RunAbortedException(name + " cannot be reached");
     }
     return reached.facts();
@@ -173,7 +195,7 @@ public final class RebuildOperation implements Operation {
 
   private PlanContext connect(RunContext context, Inventory hosts) {
     return new Preflight(context.withInventory(hosts))
-        .connect(options.dryRun() ? Access.VERIFY : Access.CHANGE);
+        .connectPart(options.dryRun() ? Access.REPAIR_PREVIEW : Access.REPAIR);
   }
 
   /** Returns how each cluster of the host can recover it. */

@@ -7,7 +7,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.RunScope;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.facts.Preflight;
@@ -267,7 +266,7 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     Set<String> all = context.runInputs().inventory().hosts().keySet();
     return new RunContext(
         context.runInputs(),
-        new RunScope(all, context.selectedComponents(), context.scope().forks()),
+        context.scope().withHosts(all),
         context.executor(),
         context.sessionPool(),
         new HostOutcomes(all),

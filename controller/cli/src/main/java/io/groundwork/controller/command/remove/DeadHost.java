@@ -61,6 +61,14 @@ final class DeadHost implements LeavingHost {
   }
 
   @Override
+  public LeavingHost among(PlanContext reviewed) {
+    DeadHost same = new DeadHost(context, hostRemoval, reviewed);
+    same.host = host;
+    same.member = member;
+    return same;
+  }
+
+  @Override
   public List<MemberExit> requireDispensable() {
     context.hostOutcomes().markUnreachable(Set.of(host.name()));
     // Ids that were stored only on its disk may be known to the other members.

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.resource.Resource;
@@ -20,6 +21,7 @@ import io.groundwork.controller.engine.plan.ResetPlan;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -145,7 +147,26 @@ final class HostCleanup {
   private PhaseList phases(PlanContext of, Set<String> components) {
     RunInputs runInputs = context.runInputs();
     Set<String> host = Set.of(hostRemoval.name());
-    return PhaseList.installed(runInputs, of, host, components);
+    return new PhaseList(
+        PhaseList.installed(runInputs, of, host, components).phases().stream()
+            .map(this::withoutUnreadable)
+            .toList());
+  }
+
+  /** What is on a failed disk stays as it is. */
+  private Phase withoutUnreadable(Phase phase) {
+    Facts facts = planContext.facts(hostRemoval.host());
+    Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
+    work.replaceAll(
+        (host, resources) ->
+            resources.stream()
+                .filter(
+                    each ->
+                        !(each instanceof Directory directory
+                            && facts.isUnreadable(directory.path())))
+                .filter(each -> !(each instanceof File file && facts.isUnreadable(file.path())))
+                .toList());
+    return phase.with(work);
   }
 
   /** Returns the phases that reduce host names and firewall openings to those of a single host. */

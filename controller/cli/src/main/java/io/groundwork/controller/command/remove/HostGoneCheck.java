@@ -12,7 +12,9 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -67,7 +69,12 @@ record HostGoneCheck(
         silent(),
         done,
         "If the machine is running, remove it without --gone, or power it off first.");
-    pass(parting(), done, "Fix this, then run the command again.");
+    try {
+      pass(parting(), done, "Fix this, then run the command again.");
+    } catch (RunAbortedException e) {
+      context.report(new StoppedMembers(context, planContext).damageBesides(host.name()));
+      throw e;
+    }
   }
 
   private void pass(List<Gate> gates, String done, String next) {

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
@@ -141,8 +142,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   RunContext others(RunContext context) {
     Set<String> change = new HashSet<>(context.scope().changeableHosts());
     change.retainAll(remaining.hosts().keySet());
-    RunScope scope =
-        new RunScope(change, context.scope().selectedComponents(), context.scope().forks());
+    RunScope scope = context.scope().withHosts(change);
     return new RunContext(
         context.runInputs().withInventory(remaining),
         scope,
@@ -156,7 +156,15 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
   PlanContext remaining(PlanContext planContext) {
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
     facts.keySet().retainAll(remaining.hosts().keySet());
-    return new PlanContext(remaining, facts, planContext.archives());
+    PlanContext rest =
+        new PlanContext(remaining, facts, planContext.archives(), planContext.unreachable());
+    Set<ClusterMember> away = new HashSet<>(planContext.leftDown());
+    away.removeIf(
+        each ->
+            each.host().equals(name())
+                && (!componentsToRemove.stays()
+                    || componentsToRemove.components().contains(each.component())));
+    return away.isEmpty() ? rest : rest.forRepair(away);
   }
 
   /**

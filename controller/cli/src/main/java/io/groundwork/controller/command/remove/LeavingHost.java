@@ -21,6 +21,9 @@ interface LeavingHost {
 
   RemainingHostSteps remaining();
 
+  /** Returns the same removal with the other hosts as the review has left them. */
+  LeavingHost among(PlanContext rest);
+
   /**
    * Refuses the removal if the clusters cannot do without the host. Changes nothing.
    *

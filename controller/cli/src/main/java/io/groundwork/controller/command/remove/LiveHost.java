@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -7,17 +8,25 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.shared.setting.MemberIds;
+import io.groundwork.controller.component.zookeeper.DeadMemberRemoval;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +40,9 @@ final class LiveHost implements LeavingHost {
   private final @Nullable DataDeletionConsent deletion;
   private @Nullable MemberRemoval memberRemoval;
 
+  /** Takes the place of the former if its ZooKeeper member cannot start. */
+  private @Nullable DeadMemberRemoval damagedMember;
+
   /**
    * @param planContext the plan context of all hosts
    * @param deletion null to keep the data
@@ -40,13 +52,34 @@ final class LiveHost implements LeavingHost {
       HostRemoval hostRemoval,
       PlanContext planContext,
       @Nullable DataDeletionConsent deletion) {
+    this(context, hostRemoval, planContext, hostRemoval.remaining(planContext), deletion);
+  }
+
+  private LiveHost(
+      RunContext context,
+      HostRemoval hostRemoval,
+      PlanContext all,
+      PlanContext rest,
+      @Nullable DataDeletionConsent deletion) {
     this.context = context;
     this.hostRemoval = hostRemoval;
-    this.planContext = planContext;
-    this.others =
-        new RemainingHostSteps(
-            hostRemoval.others(context), hostRemoval.remaining(planContext), hostRemoval.name());
+    Map<String, Facts> facts = new LinkedHashMap<>(all.facts());
+    facts
+        .keySet()
+        .removeIf(name -> !name.equals(hostRemoval.name()) && !rest.facts().containsKey(name));
+    PlanContext both = new PlanContext(all.inventory(), facts, all.archives(), rest.unreachable());
+    // Its own members are never left out, because they are uninstalled.
+    this.planContext = rest.isRepair() ? both.forRepair(rest.leftDown()) : both;
+    this.others = new RemainingHostSteps(hostRemoval.others(context), rest, hostRemoval.name());
     this.deletion = deletion;
+  }
+
+  @Override
+  public LeavingHost among(PlanContext rest) {
+    LiveHost same = new LiveHost(context, hostRemoval, planContext, rest, deletion);
+    same.memberRemoval = memberRemoval;
+    same.damagedMember = damagedMember;
+    return same;
   }
 
   @Override
@@ -75,24 +108,56 @@ final class LiveHost implements LeavingHost {
         throw RemoveOperation.unknown("ZooKeeper members");
       }
       memberRemoval = MemberRemoval.of(planContext, hostRemoval.name());
+      if (new StoppedMembers(context, planContext)
+          .isDamaged(hostRemoval.name(), HostRemoval.ZOOKEEPER)) {
+        damagedMember =
+            DeadMemberRemoval.of(others.planContext(), withId(HostRemoval.ZOOKEEPER)).orElseThrow();
+        hostRemoval.requireDispensable(
+            context,
+            damagedMember.refusal(),
+            "Repair its ZooKeeper member first: groundwork start says how.");
+      }
     }
     hostRemoval.requireDispensable(
         context, memberRemoval == null ? null : memberRemoval.refusal(), MemberExit.ADD_ANOTHER);
     List<MemberExit> exits =
         hostRemoval.memberExits(context, planContext, others.planContext(), MemberExit.ADD_ANOTHER);
     if (deletion != null) {
+      if (!planContext.facts(host()).unreadable().isEmpty()) {
+        throw context.refuse(
+            hostRemoval.name(),
+            "its data cannot be deleted",
+            "a path cannot be read",
+            "Repair the disk, or run the command without --delete-data.");
+      }
       cleanup().requireSeparateDirectories();
     }
     return exits;
   }
 
-  /** If an earlier run has stopped the broker, it holds no partitions any more. */
+  /** Returns the host with an id that may be only on its disk. */
+  private Host withId(String component) {
+    return context.runInputs().components().get(component) instanceof ClusteredComponent member
+        ? MemberIds.withId(
+            host(), component, Objects.requireNonNull(member.memberId(planContext, host())))
+        : host();
+  }
+
+  /** The partitions of a broker that is down or damaged are copied from the other replicas. */
   @Override
   public PartitionMoveSteps moveSteps() {
-    return RemoveOperation.createReassignmentGates(
-        hostRemoval.runs(planContext, PartitionMoveSteps.UNIT)
-            ? planContext
-            : others.planContext());
+    if (!hostRemoval.runs(planContext, PartitionMoveSteps.UNIT)) {
+      return PartitionMoveSteps.without(others.planContext(), withId(HostRemoval.KAFKA))
+          .orElseThrow(() -> RemoveOperation.unknown("brokers"));
+    }
+    if (!new UnreadableParts(context, planContext)
+        .on(hostRemoval.name())
+        .contains(HostRemoval.KAFKA)) {
+      return RemoveOperation.createReassignmentGates(planContext);
+    }
+    Set<ClusterMember> away = new HashSet<>(planContext.leftDown());
+    away.add(new ClusterMember(hostRemoval.name(), HostRemoval.KAFKA));
+    return RemoveOperation.createReassignmentGates(planContext.forRepair(away));
   }
 
   @Override
@@ -121,7 +186,11 @@ final class LiveHost implements LeavingHost {
   /** All members of the ensemble must be healthy, also this one while the others still list it. */
   @Override
   public void begin() {
-    if (memberRemoval != null && memberRemoval.isListed()) {
+    if (damagedMember != null) {
+      new GateRunner(context)
+          .withShortTimeouts()
+          .requireOpen(List.of(Objects.requireNonNull(memberRemoval).othersLead()));
+    } else if (memberRemoval != null && memberRemoval.isListed()) {
       if (!hostRemoval.runs(planContext, MemberRemoval.UNIT)) {
         apply(memberRemoval.start());
       }
@@ -156,7 +225,8 @@ final class LiveHost implements LeavingHost {
       return;
     }
     if (member.isListed()) {
-      if (member.leads().check(context.sessionPool()) instanceof Verdict.Pass) {
+      if (damagedMember == null
+          && member.leads().check(context.sessionPool()) instanceof Verdict.Pass) {
         // Moving partitions can take hours, so the health of the other members is checked again
         // before their leader stops.
         new GateRunner(context).requireOpen(member.allServingGates());

@@ -30,6 +30,10 @@ import java.util.function.Predicate;
  * @param leavingHost the name of the leaving host
  */
 record RemainingHostSteps(RunContext context, PlanContext planContext, String leavingHost) {
+  RemainingHostSteps among(PlanContext rest) {
+    return new RemainingHostSteps(context, rest, leavingHost);
+  }
+
   /** Plans all that the removal changes on them, which includes pending edits of the inventory. */
   ClusterPlan plan() {
     return plan(all());

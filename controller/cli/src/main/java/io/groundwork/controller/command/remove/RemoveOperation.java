@@ -6,14 +6,15 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.moves.PartitionRebalance;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.security.HostKeyRetirement;
-import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.zookeeper.MemberRemoval;
+import io.groundwork.controller.engine.ClusterMembers;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
@@ -21,10 +22,10 @@ import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.DataDecisions;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.Target;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Reverts what its membership installed on the host (see {@link HostCleanup}).
  *   <li>Locks its key out, if connections are encrypted (see {@link HostKeyRetirement}).
  * </ol>
+ *
+ * <p>Other hosts may be damaged, if the {@link Departure} is a repair.
  *
  * <p>All reasons to refuse are checked before the first change. Data stays by default. If it is to
  * be deleted, that happens last, after another check that the clusters no longer know the host.
@@ -98,9 +101,9 @@ public final class RemoveOperation implements Operation {
 
   @Override
   public void run(RunContext context) {
-    LeavingHost leaving = connect(context);
+    LeavingHost found = connect(context);
     boolean deletesData = removeOptions.dataDeletionConsent() != null;
-    IntendedChange.Removal removal = leaving.removal();
+    IntendedChange.Removal removal = found.removal();
     Set<String> components = removal == null ? context.selectedComponents() : removal.components();
     ChangeReview review =
         new ChangeReview(
@@ -111,17 +114,27 @@ public final class RemoveOperation implements Operation {
                 null,
                 decisions)
             .actingOn(new Target(Set.of(removeOptions.host()), components, deletesData));
-    review.identify(leaving.reached());
-    List<MemberExit> memberExits = leaving.requireDispensable();
-    RemainingHostSteps remaining = leaving.remaining();
-    RunContext others = remaining.context();
-    PlanContext rest = remaining.planContext();
-    Outage gone =
-        reachability == null ? null : Outage.of(Outage.Kind.GONE, List.of(leaving.host()));
+    review.identify(found.reached());
+    List<MemberExit> memberExits = found.requireDispensable();
+    RunContext others = found.remaining().context();
+    Outage gone = reachability == null ? null : Outage.of(Outage.Kind.GONE, List.of(found.host()));
     ClusterPlan plan =
         review
-            .require(rest, hosts -> new Departure(remaining.plan(), removal, gone, deletesData))
+            .require(
+                found.remaining().planContext(),
+                hosts ->
+                    new Departure(
+                        found.remaining().among(hosts).plan(), removal, gone, deletesData))
             .plan();
+    PlanContext rest = plan.planContext();
+    requireClusters(context, rest, found.host());
+    LeavingHost leaving = found.among(rest);
+    RemainingHostSteps remaining = leaving.remaining();
+    if (rest.isRepair() || !rest.unreachable().isEmpty()) {
+      memberExits = leaving.requireDispensable();
+      GateRunner gates = new GateRunner(others).withShortTimeouts();
+      memberExits.forEach(each -> gates.requireOpen(each.gates()));
+    }
     PartitionRebalance moves =
         leaving.host().has(HostRemoval.KAFKA)
             ? review.resume(() -> planMoves(others, leaving))
@@ -152,16 +165,6 @@ public final class RemoveOperation implements Operation {
     new LiveCheckRunner(others).reportFailedTasks(rest);
   }
 
-  /** What a removal changes on the hosts that stay, and uninstalls from the one that leaves. */
-  private record Departure(
-      ClusterPlan plan, @Nullable Removal removal, @Nullable Outage outage, boolean deletesData)
-      implements IntendedChange {
-    @Override
-    public List<Finding> ownFindings() {
-      return PendingUsers.refuseUnlisted(plan.planContext());
-    }
-  }
-
   private LeavingHost connect(RunContext context) {
     if (removeOptions.dataDeletionConsent() != null) {
       removeOptions.dataDeletionConsent().requireHostName(removeOptions.host());
@@ -172,21 +175,37 @@ public final class RemoveOperation implements Operation {
             : HostRemoval.gone(context.runInputs(), removeOptions.host());
     refuseLimits(context);
     if (reachability == null) {
-      return new LiveHost(
-          context, removal, connectAll(context), removeOptions.dataDeletionConsent());
+      PlanContext all = connectAll(context, context, removal.host());
+      if (!all.facts().containsKey(removal.name())) {
+        throw new RunAbortedException(removal.name() + " cannot be reached");
+      }
+      return new LiveHost(context, removal, all, removeOptions.dataDeletionConsent());
     }
     HostGoneCheck.requireSilent(context, reachability, removal.host());
     removal.requireDispensable(context, null, DeadHost.next(removal));
-    return new DeadHost(context, removal, connectAll(removal.others(context)));
+    return new DeadHost(
+        context, removal, connectAll(context, removal.others(context), removal.host()));
   }
 
-  private PlanContext connectAll(RunContext context) {
-    Access access = removeOptions.dryRun() ? Access.VERIFY : Access.CHANGE;
-    PlanContext hosts = new Preflight(context).preparePlanContext(access);
-    if (!hosts.facts().keySet().equals(context.runInputs().inventory().hosts().keySet())) {
-      throw new RunAbortedException("some hosts cannot be reached");
-    }
+  private PlanContext connectAll(RunContext context, RunContext connecting, Host leaving) {
+    Access access = removeOptions.dryRun() ? Access.REPAIR_PREVIEW : Access.REPAIR;
+    PlanContext hosts = new Preflight(connecting).prepareRepair(access);
+    requireClusters(context, hosts, leaving);
     return hosts;
+  }
+
+  /** Ends the run if the host's clusters cannot change. The absent members' failures say why. */
+  private static void requireClusters(RunContext context, PlanContext hosts, Host leaving) {
+    Set<String> peers =
+        new ClusterMembers(
+                context.runInputs().inventory(), context.runInputs().components().values())
+            .blockedHosts(Set.of(leaving.name()))
+            .keySet();
+    if (!hosts.inventory().hosts().values().stream()
+        .filter(each -> peers.contains(each.name()))
+        .allMatch(hosts::takesPart)) {
+      throw new RunAbortedException("a member of its cluster cannot be reached");
+    }
   }
 
   /** Plans the moves of its partitions, after those of an interrupted run have ended. */

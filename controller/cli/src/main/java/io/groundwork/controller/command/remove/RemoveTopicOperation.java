@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.component.kafka.topics.FullBrokerRestarts;
 import io.groundwork.controller.component.kafka.topics.TopicRemoval;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -168,11 +169,12 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     requireUnused(context, first, first);
     watch(context);
     requireUnused(context, first, measure(reader));
+    Optional<FullBrokerRestarts> restarts = full.map(TopicOnFullDisks::planRestarts);
     if (!dryRun) {
-      review.confirm(consent, question(full));
+      review.confirm(consent, question(restarts));
       requireUnused(context, first, measure(reader));
       context.cancellation().throwIfCancelled();
-      full.ifPresent(TopicOnFullDisks::free);
+      restarts.ifPresent(each -> full.orElseThrow().free(each));
     }
     delete(context, brokers);
   }
@@ -182,16 +184,17 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     requireNoUnlistedOwner(context, full.disks().hosts(), brokers);
     new TopicRemoval(brokers, topic).comebacks(isListed(context)).forEach(context::report);
     note(context, "its brokers do not answer, so its readers and producers are unknown");
+    FullBrokerRestarts restarts = full.planRestarts();
     if (!dryRun) {
-      review.confirm(consent, question(Optional.of(full)));
-      full.free();
+      review.confirm(consent, question(Optional.of(restarts)));
+      full.free(restarts);
     }
     delete(context, brokers);
   }
 
-  private List<String> question(Optional<TopicOnFullDisks> full) {
+  private List<String> question(Optional<FullBrokerRestarts> restarts) {
     return Stream.concat(
-            full.map(each -> each.disks().restarts()).stream(),
+            restarts.map(FullBrokerRestarts::cost).stream(),
             Stream.of("The topic " + topic + " and its messages will be deleted for good."))
         .toList();
   }

@@ -1,8 +1,11 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.agent.topics.RetentionPolicy;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.topics.FullBroker;
+import io.groundwork.controller.component.kafka.topics.FullBrokerRestarts;
 import io.groundwork.controller.component.kafka.topics.FullDisks;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageControl;
@@ -10,6 +13,7 @@ import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The replicas of a topic on full disks, whose brokers cannot delete them by themselves. */
 record TopicOnFullDisks(RunContext context, FullDisks disks, String topic) {
@@ -30,7 +34,7 @@ record TopicOnFullDisks(RunContext context, FullDisks disks, String topic) {
 
   private boolean reportSize() {
     try {
-      Long bytes = disks.expiredBytes(Map.of(topic, FullDisks.KEEP_NOTHING)).get(topic);
+      Long bytes = disks.expiredBytes(this::policies).get(topic);
       if (bytes != null) {
         context.note(
             null,
@@ -53,13 +57,25 @@ record TopicOnFullDisks(RunContext context, FullDisks disks, String topic) {
     return disks.canShowClients(topic);
   }
 
+  private Map<String, RetentionPolicy> policies(FullBroker broker) {
+    return Map.of(topic, FullDisks.KEEP_NOTHING);
+  }
+
+  FullBrokerRestarts planRestarts() {
+    try {
+      return disks.restarts(this::policies, Set.of(topic));
+    } catch (UnreadableException e) {
+      throw unreadable(e);
+    }
+  }
+
   /** Empties the replicas, and starts their brokers. */
-  void free() {
+  void free(FullBrokerRestarts restarts) {
     try {
       if (disks.full().size() > 1 || !isServed()) {
         disks.startOthers();
       }
-      disks.free(Map.of(topic, FullDisks.KEEP_NOTHING));
+      restarts.free(this::policies);
     } catch (UnreadableException e) {
       throw unreadable(e);
     }

@@ -1,11 +1,12 @@
 package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
-import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -31,8 +32,8 @@ final class ServiceReports {
       RunContext context,
       PlanContext planContext,
       ServiceStates services,
+      CompletableFuture<Map<String, List<Finding>>> members,
       Predicate<String> canBeAsked) {
-    var members = context.executor().start(() -> new MemberHealth(context, planContext).findings());
     LiveCheckRunner runner = new LiveCheckRunner(context);
     Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
     List<CompletableFuture<List<StatusLine>>> uses = new ArrayList<>();
@@ -87,6 +88,9 @@ final class ServiceReports {
                 .filter(shown::add)
                 .forEach(found -> lines.add(line(component, found)));
     HostExecutor.join(members).forEach(show);
+    for (String name : MemberComponent.NAMES) {
+      show.accept(name, new DamageSearch(context).ofStopped(planContext, name));
+    }
     answers.forEach((component, findings) -> show.accept(component, HostExecutor.join(findings)));
     HostExecutor.awaitAll(uses).forEach(lines::addAll);
     return lines;

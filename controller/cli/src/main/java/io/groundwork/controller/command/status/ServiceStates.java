@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +35,8 @@ import java.util.regex.Pattern;
  * since when the others have been away.
  */
 public final class ServiceStates {
+  static final String MEMBERS = "members";
+
   private static final int SYSTEMD_MILLIS = 5000;
 
   /** The program and the command, without options. */
@@ -101,7 +104,7 @@ public final class ServiceStates {
     services.forEach(
         (component, all) -> {
           if (!all.isEmpty()) {
-            lines.add(summary(component, all));
+            lines.add(summary(component, all, List.of()));
           }
           all.stream()
               .filter(service -> !isListening(service))
@@ -113,11 +116,23 @@ public final class ServiceStates {
     return lines;
   }
 
-  private StatusLine summary(String component, List<Suspect> all) {
+  /**
+   * Counts again where members do not serve although their ports are open.
+   *
+   * @param outages returns their hosts for a component
+   */
+  List<StatusLine> summariesWithout(Function<String, List<String>> outages) {
+    return services.entrySet().stream()
+        .filter(each -> !each.getValue().isEmpty() && !outages.apply(each.getKey()).isEmpty())
+        .map(each -> summary(each.getKey(), each.getValue(), outages.apply(each.getKey())))
+        .toList();
+  }
+
+  private StatusLine summary(String component, List<Suspect> all, List<String> out) {
     SortedMap<String, TreeSet<String>> versions = new TreeMap<>();
     int running = 0;
     for (String host : all.stream().map(Suspect::host).distinct().toList()) {
-      if (isServing(component, host)) {
+      if (isServing(component, host) && !out.contains(host)) {
         running++;
         versions.computeIfAbsent(version(component, host), version -> new TreeSet<>()).add(host);
       }
@@ -132,7 +147,7 @@ public final class ServiceStates {
       text += each.isEmpty() ? "" : ": " + String.join("; ", each);
     }
     return new StatusLine(
-        component, null, "members", running == members ? Level.PASS : Level.ERROR, text);
+        component, null, MEMBERS, running == members ? Level.PASS : Level.ERROR, text);
   }
 
   /** Returns the version that a service of the component was started with; empty if unknown. */

@@ -46,8 +46,8 @@ public final class StatusOperation implements Operation {
     StatusReader reader = new StatusReader(context, planContext);
     CompletableFuture<StatusReader.ClusterAnswers> answers = context.executor().start(reader::ask);
     var clients = context.executor().start(() -> ClientAccess.lines(context, planContext));
-    List<StatusLine> lines = new ArrayList<>(reader.memberLines(runLogs));
-    lines.addAll(HostExecutor.join(answers).lines());
+    List<StatusLine> members = reader.memberLines(runLogs);
+    List<StatusLine> lines = new ArrayList<>(HostExecutor.join(answers).after(members));
     lines.addAll(HostExecutor.join(clients));
     if (plans) {
       lines.addAll(PlannedDrift.lines(context, planContext));

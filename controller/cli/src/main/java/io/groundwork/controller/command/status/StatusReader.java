@@ -16,7 +16,9 @@ import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
 import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Reads the state of the running clusters, in two parts. Which members run follows from the facts
@@ -52,7 +55,24 @@ public final class StatusReader {
       List<StatusLine> lines,
       List<StopVerdict> stops,
       List<DataDiskUsage.Usage> disks,
-      List<String> components) {}
+      List<String> components) {
+    /** Returns {@link #memberLines} with these, whose counts of members replace the first ones. */
+    public List<StatusLine> after(List<StatusLine> memberLines) {
+      List<StatusLine> all = new ArrayList<>(memberLines);
+      for (StatusLine line : lines) {
+        if (line.subject().equals(ServiceStates.MEMBERS)) {
+          all.replaceAll(
+              each ->
+                  each.subject().equals(line.subject()) && each.component().equals(line.component())
+                      ? line
+                      : each);
+        } else {
+          all.add(line);
+        }
+      }
+      return all;
+    }
+  }
 
   public StatusReader(RunContext context, PlanContext planContext) {
     this.context = context;
@@ -82,7 +102,12 @@ public final class StatusReader {
     List<StatusLine> lines = new ArrayList<>();
     List<String> away = new ArrayList<>();
     for (String host : planContext.unreachable()) {
-      if (context.sessionPool().hasDeadDisk(host)) {
+      Event.Failed copy = context.sessionPool().copyFailure(host).orElse(null);
+      if (copy != null) {
+        lines.add(
+            new StatusLine(
+                "hosts", host, "copy", Level.ERROR, copy.what() + ". " + copy.nextStep()));
+      } else if (context.sessionPool().hasDeadDisk(host)) {
         String text = "the host answers, but its services were not checked, and may still run";
         lines.add(new StatusLine("hosts", host, StatusLine.DEAD_DISK, Level.ERROR, text));
       } else {
@@ -112,12 +137,20 @@ public final class StatusReader {
         gates.stream()
             .filter(gate -> !services.isDown(gate.component()) && lost.spares(gate.component()))
             .toList();
-    StoppableHosts stoppable = new StoppableHosts(context, planContext, services);
+    var members = executor.start(() -> new MemberHealth(context, planContext).findings());
+    Function<String, List<String>> outages =
+        component ->
+            HostExecutor.join(members).getOrDefault(component, List.of()).stream()
+                .filter(found -> MemberHealth.isOutage(found.check()))
+                .map(Finding::host)
+                .toList();
+    StoppableHosts stoppable = new StoppableHosts(context, planContext, services, outages);
     var verdicts = executor.start(() -> check(context, answerable));
     var stopLines = executor.start(() -> stoppable.lines(lost::spares));
     var unprotected = executor.start(() -> unprotected(context, askable, services));
     var reports =
-        executor.start(() -> ServiceReports.lines(context, planContext, services, lost::spares));
+        executor.start(
+            () -> ServiceReports.lines(context, planContext, services, members, lost::spares));
     var disks = executor.start(() -> DataDiskUsage.measure(context, planContext));
     var systemDisks =
         executor.start(
@@ -128,6 +161,7 @@ public final class StatusReader {
         .forEach(
             (component, text) ->
                 lines.add(new StatusLine(component, null, "metadata", Level.PASS, text)));
+    lines.addAll(services.summariesWithout(outages));
     lines.addAll(HostExecutor.join(reports));
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stopLines));

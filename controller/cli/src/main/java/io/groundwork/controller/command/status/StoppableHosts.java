@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class StoppableHosts {
   private final RunContext context;
   private final PlanContext planContext;
   private final ServiceStates services;
+  private final Function<String, List<String>> outages;
   private final List<StopVerdict> verdicts = new ArrayList<>();
 
   /**
@@ -37,7 +39,16 @@ public final class StoppableHosts {
    */
   public record StopVerdict(String component, String host, @Nullable String obstacle) {}
 
-  StoppableHosts(RunContext context, PlanContext planContext, ServiceStates services) {
+  /**
+   * @param outages returns the hosts whose member of a component has an open port, but does not
+   *     serve
+   */
+  StoppableHosts(
+      RunContext context,
+      PlanContext planContext,
+      ServiceStates services,
+      Function<String, List<String>> outages) {
+    this.outages = outages;
     this.context = context;
     this.planContext = planContext;
     this.services = services;
@@ -115,6 +126,8 @@ public final class StoppableHosts {
         return verdict.why();
       }
     }
-    return "";
+    // A cluster takes a while to notice a frozen member, and so do the gates.
+    List<String> out = outages.apply(component.schema().name());
+    return out.isEmpty() || out.contains(host) ? "" : "first bring back " + String.join(", ", out);
   }
 }

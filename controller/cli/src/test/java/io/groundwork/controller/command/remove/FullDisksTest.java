@@ -25,6 +25,7 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.RecordingRun;
 import io.groundwork.controller.report.ExitCodes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The topic logs has filled the disks of all three brokers, which have stopped. */
 class FullDisksTest {
@@ -183,5 +185,71 @@ class FullDisksTest {
           node.onApplied = applied::add;
         });
     return scenario;
+  }
+
+  @Test
+  void aLowerDefaultFreesTheTopicsThatInheritIt() {
+    cluster.set("/components/kafka/properties", "{log.retention.hours: 24}");
+
+    free();
+
+    assertThat(applied)
+        .<Class<?>>map(Object::getClass)
+        .containsSubsequence(
+            DiskReserve.Released.class,
+            Service.ServiceRestarted.class,
+            SegmentsDeleted.class,
+            DiskReserve.class)
+        .doesNotContain(KafkaTopics.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"topic", "cluster", "compacted", "inventory"})
+  void aLowerDefaultSparesATopicThatKeepsMore(String by) {
+    cluster.set("/components/kafka/properties", "{log.retention.hours: 24}");
+    switch (by) {
+      case "topic" -> logs.own.put(TopicState.RETENTION, "-1");
+      case "cluster" -> logs.fromCluster.add(TopicState.RETENTION);
+      case "compacted" -> logs.own.put(TopicState.CLEANUP, "compact");
+      default -> cluster.set(TOPIC, "{logs: {retention: 30d}}");
+    }
+
+    relief().map(Stage::steps).ifPresent(Runnable::run);
+
+    assertThat(applied).noneMatch(SegmentsDeleted.class::isInstance);
+  }
+
+  @Test
+  void aBrokerThatStillServesStopsOnlyWhenTheFreedOneIsInSync() {
+    List.of("node2", "node3").forEach(host -> cluster.facts(host).listener(9092, "kafka.service"));
+    FakeTopicCluster.Topic orders = kafka.topic("orders");
+    orders.inSync = List.of(1, 2);
+    RunScenario scenario = scenario();
+    List<String> questions = new ArrayList<>();
+
+    scenario.run(new RemoveTopicOperation("logs", false, questions::add));
+
+    assertThat(questions).singleElement().asString().doesNotContain("interrupt");
+    assertThat(scenario.events.toString()).contains("too few other replicas of orders-0");
+    assertThat(applied).filteredOn(SegmentsDeleted.class::isInstance).hasSize(1);
+
+    orders.inSync = List.of(0, 1, 2);
+    scenario = scenario();
+    scenario.run(new RemoveTopicOperation("logs", false, question -> true));
+    assertThat(scenario.exit()).isZero();
+  }
+
+  @Test
+  void aTopicThatNoOrderOfRestartsProtectsIsNamedInTheQuestion() {
+    cluster.hosts().forEach(host -> cluster.facts(host).listener(9092, "kafka.service"));
+    kafka.topic("orders");
+    kafka.topic("strict").own.put(TopicState.MIN_IN_SYNC, "3");
+    RunScenario scenario = scenario();
+    List<String> questions = new ArrayList<>();
+
+    scenario.run(new RemoveTopicOperation("logs", false, questions::add));
+
+    assertThat(questions).singleElement().asString().contains("the restarts interrupt strict.");
+    assertThat(scenario.exit()).isZero();
   }
 }

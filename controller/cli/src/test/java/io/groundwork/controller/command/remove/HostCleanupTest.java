@@ -159,7 +159,8 @@ class HostCleanupTest {
   private HostCleanup hostCleanup() {
     RunInputs runInputs = new RunScenario(cluster).inputs();
     RunScope scope =
-        new RunScope(runInputs.inventory().hosts().keySet(), runInputs.components().keySet(), 8);
+        new RunScope(
+            runInputs.inventory().hosts().keySet(), runInputs.components().keySet(), 8, false);
     Cancellation cancellation = new Cancellation();
     HostOutcomes hostOutcomes = new HostOutcomes(Set.of());
     HostExecutor executor = new HostExecutor(1);

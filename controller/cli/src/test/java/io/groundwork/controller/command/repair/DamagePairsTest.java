@@ -1,25 +1,32 @@
 package io.groundwork.controller.command.repair;
 
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
+import io.groundwork.controller.command.repair.DamagedCluster.Shape;
 import io.groundwork.controller.fixture.Damage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows the advice from every pair of damage to a cluster with all surviving messages. */
+@TestInstance(Lifecycle.PER_CLASS)
 class DamagePairsTest {
+  /** Most pairs reach the state of another one after their first remedy. */
+  private final DamagedCluster.Results results = new DamagedCluster.Results();
 
-  /** The second damage is on node3, whose broker stops last. Two erased hosts cost the quorum. */
+  /** The second damage is on node3, whose broker stops last. Two erased voters cost the quorum. */
   static Stream<Arguments> pairs() {
     List<Arguments> all = new ArrayList<>();
     for (Mode mode : Mode.values()) {
       for (boolean isStopped : List.of(false, true)) {
         for (Damage first : Damage.values()) {
           for (Damage second : Damage.values()) {
-            if (!first.erasesHost() || !second.erasesHost()) {
+            if (!first.erasesVoter() || !second.erasesVoter()) {
               all.add(Arguments.of(mode, isStopped, "node1", first, second));
             }
             if (first.compareTo(second) > 0) {
@@ -35,7 +42,7 @@ class DamagePairsTest {
   @ParameterizedTest(name = "{0}, stopped: {1}, {2} {3}, node3 {4}")
   @MethodSource("pairs")
   void theAdviceRepairs(Mode mode, boolean isStopped, String host, Damage first, Damage second) {
-    DamagedCluster cluster = DamagedCluster.installed(mode, 3);
+    DamagedCluster cluster = DamagedCluster.installed(new Shape(mode, 3, 3, Map.of()), results);
     if (isStopped) {
       cluster.expect(0, "stop");
     }

@@ -7,6 +7,7 @@ import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.command.StopCommand;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -34,47 +35,98 @@ import picocli.CommandLine;
 
 /** Runs the real commands and components on simulated hosts, which it installs first. */
 final class DamagedCluster extends DamagedHosts implements HostKeys {
-  private static final Map<List<Object>, DamagedCluster> INSTALLED = new HashMap<>();
+  private static final Map<Shape, DamagedCluster> INSTALLED = new HashMap<>();
 
   final PlanContextBuilder inventory;
   final SimulatedKafka kafka;
   final RunScenario scenario;
+  private final @Nullable Results results;
 
   enum Mode {
     KRAFT,
     ZOOKEEPER
   }
 
-  private DamagedCluster(Mode mode, int size) {
-    inventory = mode == Mode.KRAFT ? PlanContextBuilder.kafka4() : PlanContextBuilder.nodes(size);
-    for (int number = inventory.hosts().size() + 1; number <= size; number++) {
-      inventory.addKafka4Node(number, "[kafka, kafka-controller]");
+  /**
+   * A kind of cluster.
+   *
+   * @param voters the number of hosts that also have a controller or ZooKeeper member
+   * @param settings values in the inventory, by path
+   */
+  record Shape(Mode mode, int size, int voters, Map<String, String> settings) {}
+
+  private static PlanContextBuilder inventory(Shape shape) {
+    PlanContextBuilder inventory =
+        shape.mode() == Mode.KRAFT
+            ? PlanContextBuilder.kafka4()
+            : PlanContextBuilder.nodes(shape.voters());
+    for (int number = inventory.hosts().size() + 1; number <= shape.size(); number++) {
+      inventory.addKafka4Node(
+          number, number > shape.voters() ? "[kafka]" : "[kafka, kafka-controller]");
     }
-    kafka = new SimulatedKafka(mode == Mode.KRAFT);
+    shape.settings().forEach(inventory::set);
+    return inventory;
+  }
+
+  private DamagedCluster(Shape shape, PlanContextBuilder inventory, @Nullable Results results) {
+    this.inventory = inventory;
+    this.results = results;
+    kafka = new SimulatedKafka(shape.mode() == Mode.KRAFT);
     scenario = new RunScenario(inventory);
     inventory
         .hosts()
         .forEach(name -> kafka.hosts.add(new SimulatedHost(inventory.host(name), kafka)));
     kafka.hosts.forEach(host -> scenario.nodes.put(host.host(), host));
+    kafka.quorum.addAll(kafka.hosts.subList(0, shape.voters()));
+  }
+
+  static DamagedCluster installed(Mode mode, int size) {
+    return installed(new Shape(mode, size, size, Map.of()));
+  }
+
+  static DamagedCluster installed(Shape shape) {
+    return installed(shape, null);
   }
 
   /**
    * Returns a running cluster with a filled topic. Each kind is installed once, and then copied.
+   *
+   * @param results with these, no command runs twice in the same state, and the inventory is shared
    */
-  static synchronized DamagedCluster installed(Mode mode, int size) {
+  static synchronized DamagedCluster installed(Shape shape, @Nullable Results results) {
     DamagedCluster original =
         INSTALLED.computeIfAbsent(
-            List.of(mode, size),
+            shape,
             kind -> {
-              DamagedCluster bare = new DamagedCluster(mode, size);
+              DamagedCluster bare = new DamagedCluster(shape, inventory(shape), null);
               bare.expect(0, "install");
               return bare;
             });
-    DamagedCluster copy = new DamagedCluster(mode, size);
-    copy.kafka.hosts.forEach(each -> each.copy(original.host(each.host())));
-    copy.kafka.stored.addAll(original.kafka.stored);
+    DamagedCluster copy =
+        new DamagedCluster(shape, results == null ? inventory(shape) : original.inventory, results);
+    copy.restore(original.state());
     copy.kafka.createTopic();
     return copy;
+  }
+
+  private record State(List<SimulatedHost.State> hosts, SimulatedKafka.State kafka) {}
+
+  private State state() {
+    return new State(kafka.hosts.stream().map(SimulatedHost::state).toList(), kafka.state());
+  }
+
+  private void restore(State state) {
+    for (int i = 0; i < kafka.hosts.size(); i++) {
+      kafka.hosts.get(i).restore(state.hosts().get(i));
+    }
+    kafka.restore(state.kafka());
+  }
+
+  /** The results of commands, by the state in which they ran, for clusters with one inventory. */
+  static final class Results {
+    private record Result(Ending ending, State after) {}
+
+    private final Map<List<Object>, Result> known = new HashMap<>();
   }
 
   SimulatedHost host(String name) {
@@ -87,7 +139,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
 
   /** Follows the advice until all replicas are in sync, with the messages of the best survivor. */
   void repair(String command) {
-    kafka.isWrittenTo = false;
+    kafka.stopProducers();
     long survived = IntStream.range(0, 3).mapToLong(kafka::messages).max().orElseThrow();
     reach(command);
     assertThat(survived).isPositive();
@@ -95,7 +147,9 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
         .as(journal())
         .map(kafka::messages)
         .containsExactly(survived, survived, survived);
-    assertThat(kafka.hosts).as(journal()).allMatch(host -> host.running.size() == 2);
+    assertThat(kafka.hosts)
+        .as(journal())
+        .allMatch(host -> host.running.size() == inventory.host(host.host()).roles().size());
   }
 
   @Override
@@ -105,12 +159,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
       host.reinstall();
     } else if (damage.erasesReplicas()) {
       host.erase(SimulatedHost.LOGS);
+    } else if (damage.erasesVoter()) {
+      host.erase(kafka.voterData());
     }
     host.faults.add(damage);
     if (host.isOff()) {
       host.running.clear();
     }
-    host.stop(Broker.UNIT);
+    host.stop(damage.hitsVoter() ? kafka.voterUnit() : Broker.UNIT);
   }
 
   @Override
@@ -118,8 +174,8 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     host(name).faults.remove(damage);
     if (damage == Damage.MACHINE_DOWN) {
       host(name).boot();
-    } else if (damage == Damage.DISK_DEAD) {
-      host(name).faults.remove(Damage.DISK_FULL);
+    } else if (damage.kind() == Damage.DISK_DEAD) {
+      host(name).faults.remove(damage.hitsVoter() ? Damage.VOTER_DISK_FULL : Damage.DISK_FULL);
     }
   }
 
@@ -151,6 +207,18 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
 
   @Override
   protected Ending execute(List<String> command) {
+    if (results == null) {
+      return simulate(command);
+    }
+    Results.Result result =
+        results.known.computeIfAbsent(
+            List.of(command, state()), key -> new Results.Result(simulate(command), state()));
+    restore(result.after());
+    return result.ending();
+  }
+
+  private Ending simulate(List<String> command) {
+
     scenario.events.clear();
     scenario.forgetCancellation();
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
@@ -158,13 +226,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.only = values(command, "--only");
     boolean startsMajority =
         Set.of("start", "install").contains(command.get(0))
-            && kafka.hosts.stream()
+            && kafka.quorum.stream()
                     .filter(each -> kafka.voters().contains(each) || isChangeable(each))
                     .count()
-                > kafka.hosts.size() / 2;
+                > kafka.quorum.size() / 2;
     kafka.isMajorityStarting =
         () -> startsMajority && !scenario.events(Event.GateWaiting.class).isEmpty();
     scenario.run(operation(command));
+    assertThat(kafka.violations).as("%s\n%s", command, journal()).isEmpty();
     List<Offer> offers = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (Event event : scenario.events(Event.class)) {
@@ -179,7 +248,10 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
   }
 
   private boolean isChangeable(SimulatedHost host) {
-    return host.isUsable() && (scenario.limit.isEmpty() || scenario.limit.contains(host.host()));
+    return host.canStartVoter()
+        && (scenario.only.isEmpty()
+            || scenario.only.contains(kafka.voterUnit().replace(".service", "")))
+        && (scenario.limit.isEmpty() || scenario.limit.contains(host.host()));
   }
 
   private static @Nullable Offer offer(Event event) {
@@ -207,6 +279,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
                   false,
                   UserConsent.GIVEN),
               this);
+      case "remove" -> {
+        var options =
+            new RemoveOperation.RemoveOptions(
+                values(command, "--host").get(0), 1 << 20, false, null, UserConsent.GIVEN);
+        yield command.contains("--gone")
+            ? RemoveOperation.ofDeadHost(options, gone -> Optional.empty())
+            : new RemoveOperation(options);
+      }
       default -> throw new AssertionError("not simulated: " + command + "\n" + journal());
     };
   }

@@ -99,6 +99,21 @@ class RepairTest {
 
   @ParameterizedTest
   @EnumSource
+  void aFileThatWasChangedByHandIsPutBackWithoutTheDeadMachine(Mode mode) {
+    DamagedCluster cluster = stopped(mode);
+    cluster.damage("node3", MACHINE_DOWN);
+    cluster.host("node1").files.merge(Broker.PROPERTIES, "num.io.threads=3", String::concat);
+
+    assertThat(cluster.expect(4, "start").problems()).contains("differs from the inventory");
+    cluster.expect(4, "install");
+
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node2");
+    assertThat(cluster.host("node1").files.get(Broker.PROPERTIES))
+        .doesNotContain("num.io.threads=3");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aFullDiskKeepsOnlyItsOwnBrokerDown(Mode mode) {
     DamagedCluster cluster = stopped(mode);
     cluster.damage("node1", DISK_FULL);

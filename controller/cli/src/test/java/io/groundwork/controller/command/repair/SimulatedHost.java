@@ -1,11 +1,16 @@
 package io.groundwork.controller.command.repair;
 
+import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.data.DataEvidence;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.RecordedData;
@@ -13,9 +18,12 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.agent.resource.User;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.engine.FakeSession;
@@ -29,28 +37,34 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A machine that keeps what is applied to it, and whose units have the guard of their data. */
 final class SimulatedHost extends FakeSession {
-  static final String LOGS = "/var/lib/kafka";
+  static final String LOGS = Damage.BROKER_DATA;
   private static final Map<String, Integer> PORTS =
-      Map.of(Broker.UNIT, 9092, Controllers.UNIT, 9093, ZooKeeper.UNIT, 2181);
+      Map.of(Broker.UNIT, 9092, Controllers.UNIT, 9093, ZooKeeper.UNIT, 2181, Worker.UNIT, 8083);
 
   final int brokerId;
   final String address;
-  final Map<String, String> files = new TreeMap<>();
+  final NavigableMap<String, String> files = new TreeMap<>();
   final Set<String> running = new TreeSet<>();
 
   /** The damage that lasts; {@link Damage#REINSTALLED} until the new key is accepted. */
   final Set<Damage> faults = EnumSet.noneOf(Damage.class);
 
+  /** Mount points whose server does not answer. */
+  final Set<String> hanging = new TreeSet<>();
+
   private final SimulatedKafka kafka;
   private final Set<Resource> applied = new HashSet<>();
-  private DataRecord record = DataRecord.NONE;
+  DataRecord record = DataRecord.NONE;
 
   SimulatedHost(Host host, SimulatedKafka kafka) {
     super(host.name(), new ActionJournal());
@@ -72,11 +86,25 @@ final class SimulatedHost extends FakeSession {
     record = DataRecord.NONE;
   }
 
-  void copy(SimulatedHost other) {
-    files.putAll(other.files);
-    applied.addAll(other.applied);
-    running.addAll(other.running);
-    record = other.record;
+  record State(
+      Map<String, String> files,
+      Set<Resource> applied,
+      Set<String> running,
+      Set<Damage> faults,
+      DataRecord record) {}
+
+  State state() {
+    return new State(
+        Map.copyOf(files), new HashSet<>(applied), Set.copyOf(running), Set.copyOf(faults), record);
+  }
+
+  void restore(State state) {
+    reinstall();
+    files.putAll(state.files());
+    applied.addAll(state.applied());
+    running.addAll(state.running());
+    faults.addAll(state.faults());
+    record = state.record();
   }
 
   void boot() {
@@ -93,7 +121,26 @@ final class SimulatedHost extends FakeSession {
   boolean isUsable() {
     return !isOff()
         && !faults.contains(Damage.REINSTALLED)
-        && (!faults.contains(Damage.DISK_DEAD) || faults.contains(Damage.DISK_UNMOUNTED));
+        && disks().stream().noneMatch(this::isDead);
+  }
+
+  boolean canStartVoter() {
+    String disk = kafka.voterData();
+    return !isOff()
+        && !faults.contains(Damage.REINSTALLED)
+        && !has(Damage.DISK_FULL, disk)
+        && !isDead(disk)
+        && (!kafka.hasTopic() || !list(disk).isEmpty());
+  }
+
+  /** An unmounted disk shows no other damage. */
+  private boolean has(Damage kind, String directory) {
+    return faults.contains(kind.at(directory))
+        && (kind == Damage.DISK_UNMOUNTED || !has(Damage.DISK_UNMOUNTED, directory));
+  }
+
+  private List<String> disks() {
+    return List.of(LOGS, kafka.voterData());
   }
 
   void requireOn() {
@@ -115,19 +162,20 @@ final class SimulatedHost extends FakeSession {
   }
 
   private boolean isVisible(String path) {
-    return !faults.contains(Damage.DISK_UNMOUNTED) || !path.startsWith(LOGS + "/");
+    return disks().stream()
+        .noneMatch(disk -> path.startsWith(disk + "/") && has(Damage.DISK_UNMOUNTED, disk));
   }
 
   List<String> list(String directory) {
-    return files.keySet().stream()
-        .filter(path -> path.startsWith(directory + "/") && isVisible(path))
+    return files.subMap(directory + "/", true, directory + "0", false).keySet().stream()
+        .filter(this::isVisible)
         .map(path -> path.substring(directory.length() + 1).split("/", 2)[0])
         .distinct()
         .toList();
   }
 
   private DirectoryState state(String path) {
-    String mount = path.equals(LOGS) && !faults.contains(Damage.DISK_UNMOUNTED) ? LOGS : "/";
+    String mount = disks().contains(path) && !has(Damage.DISK_UNMOUNTED, path) ? path : "/";
     return new DirectoryState(
         new DirectoryState.FileSystemId(mount, "ext4", null),
         list(path).isEmpty() ? DirectoryState.Content.EMPTY : DirectoryState.Content.FILLED,
@@ -143,20 +191,70 @@ final class SimulatedHost extends FakeSession {
               .file(Facts.DISK_CONTENTS, "");
       running.forEach(unit -> now.listener(PORTS.get(unit), unit));
       evidence.forEach(request -> read(request, now));
-      if (!faults.contains(Damage.DISK_UNMOUNTED)) {
-        now.mount("/dev/vdb", LOGS, "ext4", faults.contains(Damage.DISK_FULL) ? 0 : 20L << 30);
-        if (faults.contains(Damage.DISK_DEAD)) {
-          now.unreadable(LOGS, UnreadablePath.Cause.DEAD, "Input/output error");
+      for (String disk : disks()) {
+        if (!has(Damage.DISK_UNMOUNTED, disk)) {
+          String device = disk.equals(LOGS) ? "/dev/vdb" : "/dev/vdc";
+          now.mount(device, disk, "ext4", has(Damage.DISK_FULL, disk) ? 0 : 20L << 30);
         }
       }
       return now.build();
     }
   }
 
+  private boolean isDead(String path) {
+    return !faults.isEmpty()
+        && disks().stream()
+            .anyMatch(disk -> PathFileSystem.isWithin(path, disk) && has(Damage.DISK_DEAD, disk));
+  }
+
+  private boolean isHanging(String path) {
+    return hanging.stream().anyMatch(mount -> PathFileSystem.isWithin(path, mount));
+  }
+
+  /** The real agent would get an error, or wait for ever. */
+  private void requireReadable(Object request) {
+    if (faults.isEmpty() && hanging.isEmpty()) {
+      return;
+    }
+    Stream.concat(hanging.stream(), disks().stream().filter(this::isDead))
+        .filter(
+            bad -> Pattern.compile("[=\\[ ]" + bad + "[/,\\]]").matcher(request.toString()).find())
+        .forEach(bad -> kafka.violations.add(host() + " touched " + bad + " for " + request));
+  }
+
+  private static Object touchedBy(Resource resource) {
+    if (resource instanceof File file) {
+      return List.of(file.path());
+    } else if (resource instanceof User user) {
+      return user.data();
+    } else if (resource instanceof User.Reverted user) {
+      return user.owned();
+    }
+    return resource instanceof RecordedData data ? data.declared() : resource;
+  }
+
+  @Override
+  public Condition gatherConditions(ConditionRequest request) {
+    requireReadable(request);
+    return super.gatherConditions(request);
+  }
+
+  @Override
+  public Answer send(NodeQuery<?> query) {
+    requireReadable(query);
+    return super.send(query);
+  }
+
   private void read(String request, FactsBuilder into) {
     String[] parts = request.split("#", 2);
-    String content = isVisible(parts[0]) ? files.get(parts[0]) : null;
-    if (content != null) {
+    String content =
+        files.containsKey(parts[0]) && isVisible(parts[0]) ? files.get(parts[0]) : null;
+    String path = parts[0].substring(Math.max(0, parts[0].indexOf('/')));
+    if (isDead(path)) {
+      into.unreadable(path, UnreadablePath.Cause.DEAD, "Input/output error");
+    } else if (isHanging(path)) {
+      into.unreadable(path, UnreadablePath.Cause.HANGING, "no answer within 15 s");
+    } else if (content != null) {
       into.file(request, parts.length == 1 ? content : Kafka4Install.lines(content, parts[1]));
     } else if (request.startsWith(DataEvidence.directory(""))) {
       into.file(request, state(request.substring(request.indexOf('/'))).text());
@@ -173,6 +271,7 @@ final class SimulatedHost extends FakeSession {
   }
 
   private Drift driftOf(Resource resource) {
+    requireReadable(touchedBy(resource));
     boolean isSame;
     if (resource instanceof Service service) {
       return running.contains(service.unit()) ? Drift.NONE : Drift.of(Drift.RUNNING, "no", "yes");
@@ -184,7 +283,7 @@ final class SimulatedHost extends FakeSession {
     } else if (resource instanceof File file) {
       isSame = file.content().equals(files.get(file.path()));
     } else if (resource instanceof KafkaResource) {
-      isSame = kafka.stored.contains(resource.id());
+      isSame = kafka.stored.contains(stored(resource));
     } else {
       isSame = !(resource instanceof RecordedData) && applied.contains(resource);
     }
@@ -205,6 +304,10 @@ final class SimulatedHost extends FakeSession {
     }
   }
 
+  private static String stored(Resource resource) {
+    return resource instanceof KafkaAccounts all ? all.rights().toString() : resource.id();
+  }
+
   private void change(Resource resource) {
     applied.add(resource);
     if (resource instanceof File file) {
@@ -216,6 +319,8 @@ final class SimulatedHost extends FakeSession {
 
     } else if (resource instanceof ServiceStopped stopped) {
       stop(stopped.unit());
+    } else if (resource instanceof Service.ServiceDisabled disabled) {
+      stop(disabled.unit());
     } else if (resource instanceof KafkaStorage storage) {
       String id = Kafka4Install.lines(files.get(storage.config()), "node.id=");
       storage
@@ -233,7 +338,7 @@ final class SimulatedHost extends FakeSession {
                   .map(each -> each.directory().path())
                   .collect(Collectors.toMap(path -> path, this::state)));
     } else if (resource instanceof KafkaResource) {
-      kafka.stored.add(resource.id());
+      kafka.stored.add(stored(resource));
     }
   }
 
@@ -245,9 +350,9 @@ final class SimulatedHost extends FakeSession {
                 each ->
                     each.directory().unit().equals(unit)
                         && each.difference(state(each.path())).isPresent());
+    String disk = unit.equals(kafka.voterUnit()) ? kafka.voterData() : LOGS;
     boolean cannotWrite =
-        unit.equals(Broker.UNIT)
-            && (faults.contains(Damage.DISK_FULL) || faults.contains(Damage.DISK_DEAD));
+        !unit.equals(Worker.UNIT) && (has(Damage.DISK_FULL, disk) || has(Damage.DISK_DEAD, disk));
     if (lacksData || cannotWrite) {
       return;
     }
@@ -256,8 +361,14 @@ final class SimulatedHost extends FakeSession {
         .forEach(path -> files.put(service.record() + path, files.get(path)));
     if (unit.equals(Broker.UNIT)) {
       files.putIfAbsent(LOGS + "/meta.properties", "version=0\nbroker.id=" + brokerId);
-    } else if (unit.equals(ZooKeeper.UNIT)) {
-      files.put("/var/lib/zookeeper/version-2/log.1", "");
+    } else if (unit.equals(kafka.voterUnit())) {
+      String log =
+          unit.equals(ZooKeeper.UNIT)
+              ? "/version-2/log.1"
+              : "/__cluster_metadata-0/" + "0".repeat(20) + ".log";
+      if (files.put(disk + log, "") == null) {
+        kafka.joinEmpty(this);
+      }
     }
     running.add(unit);
     kafka.settle();

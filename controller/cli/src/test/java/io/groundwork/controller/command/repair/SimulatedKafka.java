@@ -2,14 +2,22 @@ package io.groundwork.controller.command.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PartitionCounter;
+import io.groundwork.agent.query.PluginScan;
+import io.groundwork.agent.query.TopicAnswer;
+import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQuorum;
@@ -21,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,17 +49,26 @@ final class SimulatedKafka {
   final List<SimulatedHost> hosts = new ArrayList<>();
 
   /** The ids of the resources that the cluster has stored. */
-  final Set<String> stored = new HashSet<>();
+  Set<String> stored = new HashSet<>();
+
+  /** The hosts of the controllers or ZooKeeper members. */
+  final List<SimulatedHost> quorum = new ArrayList<>();
+
+  /** What no command may do. */
+  final List<String> violations = new CopyOnWriteArrayList<>();
 
   /** Whether a message arrives after every change that leaves two replicas in sync. */
   boolean isWrittenTo;
+
+  /** Whether the cluster has stored unclean.leader.election.enable for the topic. */
+  boolean isUnclean;
 
   /** Whether a gate waits in a run that starts enough voters. */
   BooleanSupplier isMajorityStarting = () -> false;
 
   private final boolean isKraft;
-  private final List<Integer> inSync = new ArrayList<>();
-  private final Set<Integer> eligible = new TreeSet<>();
+  private List<Integer> inSync = new ArrayList<>();
+  private Set<Integer> eligible = new TreeSet<>();
   private List<Integer> replicas = List.of();
   private List<Integer> registered = List.of();
 
@@ -58,11 +76,54 @@ final class SimulatedKafka {
     this.isKraft = isKraft;
   }
 
+  /** All that a command can see or change, apart from the hosts. */
+  record State(
+      Set<String> stored,
+      List<Integer> replicas,
+      List<Integer> inSync,
+      Set<Integer> eligible,
+      List<Integer> registered,
+      boolean isWrittenTo) {}
+
+  State state() {
+    return new State(
+        Set.copyOf(stored), replicas, inSync(), Set.copyOf(eligible), registered, isWrittenTo);
+  }
+
+  void restore(State state) {
+    stored = new HashSet<>(state.stored());
+    replicas = state.replicas();
+    inSync = new ArrayList<>(state.inSync());
+    eligible = new TreeSet<>(state.eligible());
+    registered = state.registered();
+    isWrittenTo = state.isWrittenTo();
+  }
+
+  /** Ends the writing. Only the order of the replicas' sizes matters, so they get the smallest. */
+  void stopProducers() {
+    isWrittenTo = false;
+    List<Long> sizes =
+        hosts.stream()
+            .map(each -> messages(each.brokerId))
+            .filter(size -> size > 0)
+            .distinct()
+            .sorted()
+            .toList();
+    hosts.forEach(
+        each ->
+            each.files.computeIfPresent(
+                LOG, (path, size) -> Integer.toString(sizes.indexOf(Long.valueOf(size)) + 1)));
+  }
+
   void createTopic() {
     replicas = List.of(0, 1, 2);
     inSync.addAll(replicas);
     isWrittenTo = true;
     settle();
+  }
+
+  boolean hasTopic() {
+    return !replicas.isEmpty();
   }
 
   long messages(int broker) {
@@ -73,14 +134,28 @@ final class SimulatedKafka {
     return List.copyOf(inSync);
   }
 
+  String voterUnit() {
+    return isKraft ? Controllers.UNIT : ZooKeeper.UNIT;
+  }
+
+  String voterData() {
+    return isKraft ? "/var/lib/kafka-controller" : "/var/lib/zookeeper";
+  }
+
+  /** Returns those that run. */
   List<SimulatedHost> voters() {
-    return hosts.stream()
-        .filter(each -> each.running.contains(isKraft ? Controllers.UNIT : ZooKeeper.UNIT))
-        .toList();
+    return quorum.stream().filter(each -> each.running.contains(voterUnit())).toList();
+  }
+
+  /** An empty voter that completes a majority may outvote the one with the newest metadata. */
+  void joinEmpty(SimulatedHost voter) {
+    if (hasTopic() && !hasQuorum()) {
+      violations.add("the empty voter on " + voter.host() + " started without a quorum");
+    }
   }
 
   private boolean hasQuorum() {
-    return voters().size() > hosts.size() / 2;
+    return voters().size() > quorum.size() / 2;
   }
 
   /** Lets the controller notice what has started or stopped, and the followers catch up. */
@@ -141,16 +216,37 @@ final class SimulatedKafka {
               .distinct()
               .filter(each -> !host.list(each).isEmpty())
               .collect(Collectors.toMap(each -> each, host::list)));
+    } else if (query instanceof NodeQuery.ReplicaEnds) {
+      long end = messages(host.brokerId);
+      return new HostAnswer.ReplicaEnds(
+          host.list(SimulatedHost.LOGS).contains("orders-0")
+              ? Map.of("orders-0", new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, ""))
+              : Map.of());
     } else if (query instanceof NodeQuery.Connect to) {
+      if (hosts.stream().anyMatch(each -> each.address.equals(to.host()) && each.isOff())) {
+        return new Answer.Failure("No route to host", false);
+      }
       return hosts.stream()
               .anyMatch(
                   each ->
                       each.address.equals(to.host())
-                          && (to.port() == 9092
+                          && (Set.of(9092, 9094, 9095).contains(to.port())
                               ? each.running.contains(Broker.UNIT)
                               : voters().contains(each)))
           ? DONE
           : REFUSED;
+    } else if (query instanceof NodeQuery.ConfigurationText text) {
+      return new Answer.Text(host.files.getOrDefault(text.path(), ""));
+    } else if (query instanceof NodeQuery.TlsClient) {
+      return DONE;
+    } else if (query instanceof PluginScan) {
+      return new HostAnswer.Plugins("", List.of(), "there are no plug-ins");
+    } else if (query instanceof ConnectQuery.Health) {
+      return host.running.contains(Worker.UNIT)
+          ? new ConnectAnswer.Healthy(isKraft ? "4.4.0" : "3.9.1", "id")
+          : REFUSED;
+    } else if (query instanceof ConnectQuery.Connectors) {
+      return host.running.contains(Worker.UNIT) ? new ConnectAnswer.Connectors(Map.of()) : REFUSED;
     } else if (query instanceof NodeQuery.UnitWork work) {
       return host.running.contains(work.unit())
           ? FakeAnswers.running(7, 0L, "")
@@ -167,20 +263,33 @@ final class SimulatedKafka {
           ? REFUSED
           : new Answer.Text("Zxid: 0x1\nMode: " + (rank == 0 ? "leader" : "follower"));
     } else if (query instanceof KafkaQuery.Quorum) {
-      FakeQuorum quorum = FakeQuorum.of().active(controller());
-      hosts.forEach(
-          each -> quorum.voter(3000 + each.brokerId, voters().contains(each) ? 0 : 60_000));
-      return quorum.answer(host.host(), query);
+      FakeQuorum state = FakeQuorum.of().active(controller());
+      quorum.forEach(
+          each -> state.voter(3000 + each.brokerId, voters().contains(each) ? 0 : 60_000));
+      return state.answer(host.host(), query);
+    } else if (query instanceof KafkaQuery.RemoveVoter removal) {
+      quorum.removeIf(each -> removal.id() == 3000 + each.brokerId);
+      return DONE;
     } else if (query instanceof NodeQuery.ZkTree tree) {
       String chroot = tree.roots().get(0).replace("/brokers/ids", "");
       Map<String, String> znodes = new TreeMap<>();
       for (int id : registered) {
         znodes.put(
             chroot + "/brokers/ids/" + id,
-            "{\"endpoints\":[\"PLAINTEXT://" + endpoint(id) + "\"]}");
+            "{\"endpoints\":[\""
+                + (isEncrypted() ? "CERTIFICATE" : "PLAINTEXT")
+                + "://"
+                + endpoint(id)
+                + "\"]}");
         znodes.put(chroot + "/controller", "{\"brokerid\":" + controller() + "}");
       }
+      if (isUnclean && tree.roots().get(0).endsWith("/config/brokers")) {
+        znodes.put(
+            tree.roots().get(1), "{\"config\":{\"unclean.leader.election.enable\":\"true\"}}");
+      }
       return new ClusterAnswer.Znodes(znodes);
+    } else if (query instanceof KafkaQuery.TopicValues) {
+      return new ClusterAnswer.TopicValues(Map.of("orders", Boolean.toString(isUnclean)));
     } else if (isKraft && registered.isEmpty()) {
       return query instanceof KafkaQuery.Settings settings && settings.isController()
           ? askBroker(query)
@@ -223,17 +332,54 @@ final class SimulatedKafka {
               .toList());
     } else if (query instanceof KafkaQuery.Settings settings) {
       return new Answer.Settings(nothingFor(settings.nodes()), Map.of());
+    } else if (query instanceof KafkaQuery.Members) {
+      return new Answer.Members(
+          false,
+          hosts.stream()
+              .filter(each -> each.running.contains(Worker.UNIT))
+              .collect(
+                  Collectors.toMap(
+                      SimulatedHost::host, each -> "connect-" + each.address + ":8083")));
+    } else if (query instanceof KafkaQuery.ReviewAccounts) {
+      return new AccountReview(
+          true, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    } else if (query instanceof TopicQuery.Describe) {
+      return new TopicAnswer.Topics(registered, Map.of(), List.of("orders"));
+    } else if (query instanceof KafkaQuery.Accounts) {
+      return new ClusterAnswer.Accounts(Map.of());
     } else if (query instanceof KafkaQuery.OfflineDirectories) {
       return new Answer.OfflineDirectories(nothingFor(registered), Map.of());
     } else if (query instanceof KafkaQuery.Reassign reassign) {
-      replicas = reassign.moves().get(0).to();
+      reassign(reassign.moves().get(0).to());
     } else if (query instanceof KafkaQuery.ElectSurvivors && inSync.isEmpty()) {
       eligible.clear();
       lead(replicas.stream().filter(registered::contains).findFirst().orElseThrow());
     }
+
     return query instanceof NodeQuery.ReadOnly<?>
         ? new Answer.Failure("not simulated: " + query, true)
         : DONE;
+  }
+
+  /** With ZooKeeper, a move ends only when all its targets are in sync; else the added ones. */
+  void reassign(List<Integer> targets) {
+    boolean isReordered = replicas.size() == targets.size() && replicas.containsAll(targets);
+    if (!isReordered) {
+      if (inSync.isEmpty()
+          || targets.stream()
+              .anyMatch(id -> !registered.contains(id) && !(isKraft && replicas.contains(id)))) {
+        violations.add("the move from " + replicas + " to " + targets + " never ends");
+        return;
+      }
+      String log = hosts.get(inSync.get(0)).files.get(LOG);
+      targets.stream()
+          .filter(registered::contains)
+          .forEach(id -> hosts.get(id).files.put(LOG, log));
+      inSync.clear();
+      targets.stream().filter(registered::contains).forEach(inSync::add);
+      eligible.retainAll(targets);
+    }
+    replicas = targets;
   }
 
   private static <T> Map<Integer, List<T>> nothingFor(List<Integer> ids) {
@@ -255,6 +401,10 @@ final class SimulatedKafka {
   }
 
   private String endpoint(int broker) {
-    return hosts.get(broker).address + ":9092";
+    return hosts.get(broker).address + (isEncrypted() ? ":9095" : ":9092");
+  }
+
+  private boolean isEncrypted() {
+    return hosts.stream().anyMatch(each -> each.files.containsKey("/etc/kafka/host.pem"));
   }
 }

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PortResults.Outcome;
 import io.groundwork.agent.query.PortResults.Result;
 import io.groundwork.agent.query.ProcessHealth;
@@ -12,9 +13,12 @@ import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.history.RunLogs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,6 +88,54 @@ class MemberHealthTest {
         .asString()
         .startsWith("ERROR node1 frozen")
         .contains("groundwork restart --only kafka --limit node1");
+  }
+
+  @Test
+  void statusCountsNoFrozenMember(@TempDir Path runs) {
+    brokerOfNode1(Outcome.SILENT, "node1", "node2", "node3");
+    scenario
+        .nodes
+        .values()
+        .forEach(node -> node.answers = query -> new Answer.Failure("no", false));
+
+    scenario.run(new StatusOperation(false, new RunLogs(runs)));
+
+    assertThat(scenario.events(Event.ClusterStatus.class).get(0).lines())
+        .filteredOn(line -> line.subject().equals("members"))
+        .extracting(
+            line -> line.component() + " " + line.level() + " " + line.text().substring(0, 6))
+        .containsExactly("kafka-controller PASS 3 of 3", "kafka ERROR 2 of 3");
+  }
+
+  @Test
+  void aProcessOutsideTheUnitIsNoMember() {
+    scenario
+        .nodes
+        .get("node2")
+        .facts
+        .withoutListeners()
+        .listener("", 9092, 55, "java", "session-1.scope");
+
+    assertThat(findings())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR node2 foreign-process")
+        .contains("kill 55", "start --only kafka --limit node2");
+  }
+
+  @Test
+  void aMemberThatWouldNotComeBackAsItRunsIsAWarning() {
+    scenario
+        .nodes
+        .get("node3")
+        .processes
+        .put(
+            "kafka-controller.service",
+            new ProcessHealth(null, null, null, false, List.of("/etc/a")));
+
+    assertThat(findings())
+        .hasSize(2)
+        .allMatch(each -> each.startsWith("WARNING node3 not-as-installed"));
   }
 
   @Test

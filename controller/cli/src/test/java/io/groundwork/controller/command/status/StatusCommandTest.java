@@ -9,11 +9,13 @@ import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
 import io.groundwork.controller.component.shared.service.ClusterRecord;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.Event.Level;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,6 +84,26 @@ class StatusCommandTest {
             new StatusLine("keeper", null, "may stop now", Level.PASS, "a"));
     assertThat(scenario.exit()).isZero();
     assertThat(scenario.journal.lines()).doesNotContain("gate round trip", "a lock");
+  }
+
+  @Test
+  void besideAFrozenMemberNoOtherMayStopEvenIfTheGatesHaveNotNoticedIt() {
+    scenario.host("b", "keeper");
+    keeper.stopGates.add(scenario.gate("keeper", "others suffice", null, false, quorum));
+    List<StatusLine> lines = new ArrayList<>();
+
+    scenario.run(
+        context -> {
+          PlanContext hosts = new Preflight(context).connect(Preflight.Access.STATUS);
+          ServiceStates services = new ServiceStates(context, hosts, List.of());
+          lines.addAll(
+              new StoppableHosts(context, hosts, services, name -> List.of("b"))
+                  .lines(name -> true));
+        });
+
+    assertThat(lines)
+        .extracting(line -> line.subject() + " " + line.text())
+        .containsExactly("may stop now b", "must not stop a: first bring back b");
   }
 
   @Test

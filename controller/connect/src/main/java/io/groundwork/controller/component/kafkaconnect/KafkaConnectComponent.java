@@ -256,6 +256,11 @@ public final class KafkaConnectComponent
                     TreeMap::new)));
   }
 
+  @Override
+  public boolean isDispensable() {
+    return true;
+  }
+
   /** A worker that returns would get tasks whose classes it lacks. */
   @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.nodeexporter;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DownloadPlace;
@@ -20,6 +21,7 @@ import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.controller.component.shared.setting.PortConflict;
@@ -38,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Prometheus' node_exporter, which serves the metrics of the machine. */
@@ -115,7 +118,7 @@ public final class NodeExporterComponent implements Component {
                     host.name())
                 .downloadedOn(settings.download()))
         .ports(List.of(RequiredPort.tcp("node_exporter's port", settings.port()).fromClients()))
-        .evidence(List.of("/opt/" + NAME));
+        .evidence(List.of("/opt/" + NAME, ServiceStartRecord.path(NAME + ".service")));
   }
 
   @Override
@@ -161,7 +164,9 @@ public final class NodeExporterComponent implements Component {
     for (Host host : planContext.hostsWith(NAME)) {
       ArchiveFile archive = planContext.archive(of(host).archive());
       String version = of(host).version().toString();
-      services.put(host.name(), new TarballService(NAME, version, archive, unit(host, archive)));
+      services.put(
+          host.name(),
+          new TarballService(NAME, version, archive, unit(host, archive, planContext.facts(host))));
       gates.add(
           new MetricServed(
               NAME,
@@ -176,11 +181,34 @@ public final class NodeExporterComponent implements Component {
         : TarballService.phases(NAME, services, null, gates, List.of());
   }
 
-  private static ServiceUnit unit(Host host, ArchiveFile archive) {
+  /** An installed unit gets the count of crashes only with a change that restarts it anyway. */
+  private static ServiceUnit unit(Host host, ArchiveFile archive, Facts facts) {
+    ServiceUnit plain = unit(host, archive, List.of());
+    ServiceStartRecord started = ServiceStartRecord.of(facts, plain.name());
+    return started != null && started.unitFile().strip().equals(plain.unit().content().strip())
+        ? plain
+        : unit(host, archive, crashCount(host));
+  }
+
+  /** Returns the arguments that serve systemd's count of restarts. Repeating one is an error. */
+  private static List<String> crashCount(Host host) {
+    List<String> own = of(host).arguments();
+    if (of(host).version().number(0) < 1
+        || own.stream().anyMatch(each -> each.contains("collector.systemd"))) {
+      return List.of();
+    }
+    return List.of(
+        "--collector.systemd",
+        "--collector.systemd.enable-restarts-metrics",
+        "--collector.systemd.unit-include=(kafka.*|zookeeper).service");
+  }
+
+  private static ServiceUnit unit(Host host, ArchiveFile archive, List<String> added) {
     List<String> command = new ArrayList<>();
     command.add(TarballService.home(NAME, of(host).version()) + "/node_exporter");
     command.add("--web.listen-address=:" + of(host).port());
-    of(host).arguments().forEach(argument -> command.add(ServiceUnit.quoted(argument)));
+    Stream.concat(added.stream(), of(host).arguments().stream())
+        .forEach(argument -> command.add(ServiceUnit.quoted(argument)));
     return ServiceUnit.ofProgram(
         NAME,
         "Prometheus node_exporter",

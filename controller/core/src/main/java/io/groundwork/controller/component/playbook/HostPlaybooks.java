@@ -59,8 +59,22 @@ record HostPlaybooks(Inventory inventory, PlaybookFiles files) {
       Host host,
       BiFunction<PlayEntry, UserArchive, ArchiveFile> archives,
       Consumer<Problem> problems) {
-    List<PlayEntry> entries =
-        plays(host).stream().flatMap(play -> play.entries().stream()).toList();
-    return new HostResources(inventory, host, files, archives, problems).of(entries);
+    return new HostResources(inventory, host, files, archives, problems).of(entries(host));
+  }
+
+  /** Returns the paths that a host's entries write or test. The validation reports wrong ones. */
+  List<String> paths(Host host) {
+    List<PlayEntry> entries = entries(host);
+    BiFunction<PlayEntry, UserArchive, ArchiveFile> noArchives =
+        (entry, archive) -> {
+          throw new IllegalStateException("a path needs no archive");
+        };
+    return entries.isEmpty()
+        ? List.of()
+        : new HostResources(inventory, host, files, noArchives, problem -> {}).paths(entries);
+  }
+
+  private List<PlayEntry> entries(Host host) {
+    return plays(host).stream().flatMap(play -> play.entries().stream()).toList();
   }
 }

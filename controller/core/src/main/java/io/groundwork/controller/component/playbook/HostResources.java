@@ -37,9 +37,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +90,24 @@ final class HostResources {
       }
     }
     return all;
+  }
+
+  /** Returns the paths on the host that the entries write or test. */
+  List<String> paths(List<PlayEntry> entries) {
+    List<String> paths = new ArrayList<>();
+    for (PlayEntry entry : entries) {
+      UserResource content = entry.content();
+      Stream.of(
+              Optional.ofNullable(content.directory()).map(UserDirectory::path),
+              Optional.ofNullable(content.file()).map(UserFile::path),
+              Optional.ofNullable(content.archive()).map(UserArchive::path),
+              Optional.ofNullable(content.command()).map(UserCommand::creates))
+          .flatMap(Optional::stream)
+          .map(path -> fill(entry, path))
+          .filter(path -> PATH.matcher(path).matches())
+          .forEach(paths::add);
+    }
+    return paths;
   }
 
   /** Returns the resources of an entry; none for a unit, which depends on the others. */

@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 public final class PlaybookComponent implements Component {
   private static final String NAME = PlaybookSettings.COMPONENT;
 
+  /** No line begins with a line break, so no secret of a file leaves the host. */
+  private static final String NO_LINES = "#\n";
+
   private final PlaybookFiles files = new PlaybookFiles();
 
   @Override
@@ -54,8 +57,12 @@ public final class PlaybookComponent implements Component {
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    HostRequirements requirements = new HostRequirements();
-    for (ParsedPlay play : new HostPlaybooks(inventory, files).plays(host)) {
+    HostPlaybooks playbooks = new HostPlaybooks(inventory, files);
+    // Evidence is read with a time limit, so a mount that hangs is known before a plan touches it.
+    HostRequirements requirements =
+        new HostRequirements()
+            .evidence(playbooks.paths(host).stream().map(path -> path + NO_LINES).toList());
+    for (ParsedPlay play : playbooks.plays(host)) {
       for (PlayEntry entry : play.entries()) {
         UserArchive archive = entry.content().archive();
         if (archive != null) {
@@ -98,6 +105,11 @@ public final class PlaybookComponent implements Component {
                   problem.message(),
                   problem.hint() == null ? "Correct the playbook." : problem.hint());
             });
+  }
+
+  @Override
+  public boolean plansOthers() {
+    return true;
   }
 
   /** Refuses entries that change what another component of the host manages. */

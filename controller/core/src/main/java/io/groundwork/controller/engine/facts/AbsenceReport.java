@@ -1,9 +1,12 @@
 package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.resource.RecordedData;
+import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
@@ -56,7 +59,7 @@ record AbsenceReport(RunContext context, PlanContext reached) {
     if (cause instanceof SessionException.NoAnswerException && isInstalled) {
       advice = Optional.of(forMachine(host));
     } else if (cause instanceof SessionException.DiskException disk) {
-      advice = forDisk(host, disk);
+      advice = Optional.of(forDisk(host, disk));
     }
     return advice
         .map(
@@ -94,19 +97,29 @@ record AbsenceReport(RunContext context, PlanContext reached) {
         : advice;
   }
 
-  private Optional<Advice> forDisk(Host host, SessionException.DiskException disk) {
+  private Advice forDisk(Host host, SessionException.DiskException disk) {
     String name = host.name();
+    String path = disk.path().map(UnreadablePath::path).orElse(AgentDirectory.PATH);
+    Advice repair =
+        Advice.when(
+            Premise.DISK_REPAIRABLE,
+            HostTask.REPAIR_FILE_SYSTEM.on(name, path),
+            AdviceStep.again());
     return new MissingData(context, reached)
         .declared(host).stream()
             .map(RecordedData.Declared::directory)
-            .filter(each -> each.kind() == DataDirectory.Kind.MEMBER && disk.isDead(each.path()))
+            .filter(
+                each ->
+                    each.kind() == DataDirectory.Kind.MEMBER
+                        && PathFileSystem.isWithin(path, each.path()))
             .findFirst()
             .map(
                 each ->
-                    Advice.when(
+                    repair.or(
                         Premise.DISK_DEAD,
                         HostTask.STOP_UNIT.on(name, each.unit()),
                         HostTask.REPLACE_DISK.on(name, each.path()),
-                        AdviceStep.run("rebuild", "--host", name)));
+                        AdviceStep.run("rebuild", "--host", name)))
+            .orElse(repair);
   }
 }

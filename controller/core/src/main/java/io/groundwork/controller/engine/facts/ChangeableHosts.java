@@ -78,8 +78,10 @@ final class ChangeableHosts {
         host ->
             report(
                 host,
-                "the other members of its clusters change without it; run this command again when"
-                    + " it can be reached"));
+                "the other members of its clusters change without it; run this command again when it "
+                    + (context.sessionPool().copyFailure(host).isPresent()
+                        ? "is rebuilt"
+                        : "can be reached")));
   }
 
   private void report(String host, String text) {

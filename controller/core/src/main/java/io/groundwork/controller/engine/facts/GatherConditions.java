@@ -82,6 +82,7 @@ public final class GatherConditions {
         places.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
       }
     }
+    places.removeIf(planContext.facts(host)::isUnreadable);
     List<String> names =
         planContext.inventory().hosts().values().stream()
             .map(each -> IpAddresses.isLiteral(each.address()) ? each.name() : each.address())

@@ -28,16 +28,16 @@ import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +55,9 @@ final class GatherFacts {
   /** Reported once the other hosts have shown whether these are installed. */
   private final Map<String, SessionException> failures = new ConcurrentHashMap<>();
 
+  /** The paths that an earlier reading could not read either, by host. */
+  private final Map<String, List<String>> known = new ConcurrentHashMap<>();
+
   private record HostResult(String host, @Nullable Facts facts) {}
 
   GatherFacts(RunContext context, Access access) {
@@ -68,9 +71,10 @@ final class GatherFacts {
   /**
    * Connects to all hosts and waits for the results. Returns them without archives.
    *
+   * @param isLeftOut selects the cloned machines that the run goes on without
    * @throws RunAbortedException if another run holds a lock, or the run is cancelled
    */
-  PlanContext gather() {
+  PlanContext gather(Predicate<MachineCopy> isLeftOut) {
     HostExecutor executor = context.executor();
     List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
     for (Host host : runInputs.inventory().hosts().values()) {
@@ -85,12 +89,23 @@ final class GatherFacts {
           facts.put(hostResult.host(), hostResult.facts());
         }
       }
+      PlanContext all = new PlanContext(runInputs.inventory(), facts, Map.of());
+      for (MachineCopy copy :
+          new MachineCopies(context, all).all().stream().filter(isLeftOut).toList()) {
+        facts.remove(copy.host());
+        leaveOut(copy.host(), new SessionException.CopyException(copy.host(), copy.failure()));
+      }
     } finally {
       new AbsenceReport(context, new PlanContext(runInputs.inventory(), facts, Map.of()))
           .report(failures);
     }
-    return new PlanContext(
-        runInputs.inventory(), facts, Map.of(), new TreeSet<>(failures.keySet()));
+    Set<String> unreachable = new TreeSet<>(failures.keySet());
+    // A host stays in a repair although a path cannot be read.
+    unreachable.removeAll(facts.keySet());
+    failures.keySet().stream()
+        .filter(facts::containsKey)
+        .forEach(context.hostOutcomes()::markDamaged);
+    return new PlanContext(runInputs.inventory(), facts, Map.of(), unreachable);
   }
 
   /** Gathers the facts of hosts again over their open connections. */
@@ -100,6 +115,8 @@ final class GatherFacts {
     for (String name : planContext.facts().keySet()) {
       Host host = Objects.requireNonNull(planContext.inventory().hosts().get(name));
       Session session = context.sessionPool().session(name);
+      known.put(
+          name, planContext.facts(host).unreadable().stream().map(UnreadablePath::path).toList());
       arrivals.add(
           executor.start(() -> executor.runWithHostLimit(() -> gatherFacts(host, session))));
     }
@@ -121,7 +138,7 @@ final class GatherFacts {
         () -> new HostResult(host.name(), facts(host, session)));
   }
 
-  private Facts facts(Host host, Session session) {
+  Facts facts(Host host, Session session) {
     List<String> paths =
         new ArrayList<>(
             List.of(
@@ -162,11 +179,20 @@ final class GatherFacts {
 
   private Facts read(Session session, List<String> paths) {
     Facts facts = session.gatherReadableFacts(paths);
+    String host = session.host();
     for (UnreadablePath each : facts.unreadable()) {
+      boolean isTolerated =
+          access.toleratesFailedDisks()
+              || access.isRepair()
+              || known.getOrDefault(host, List.of()).contains(each.path());
       // Without its records, it is unknown whose machine this is, and what runs there.
-      if (!access.toleratesFailedDisks() || each.isIn(AgentDirectory.PATH)) {
-        throw new SessionException.DiskException(session.host(), each);
+      if (!isTolerated || each.isIn(AgentDirectory.PATH)) {
+        throw new SessionException.DiskException(host, each);
       }
+    }
+    if (access.isRepair() && !facts.unreadable().isEmpty()) {
+
+      failures.put(host, new SessionException.DiskException(host, facts.unreadable().get(0)));
     }
     return facts;
   }
@@ -182,10 +208,14 @@ final class GatherFacts {
       runInputs.events().add(e.failure());
       throw new RunAbortedException("locked");
     } catch (SessionException e) {
-      failures.put(name, e);
-      context.sessionPool().drop(name, e, context.executor());
+      leaveOut(name, e);
       return new HostResult(name, null);
     }
+  }
+
+  private void leaveOut(String host, SessionException cause) {
+    failures.put(host, cause);
+    context.sessionPool().drop(host, cause, context.executor());
   }
 
   /** Adds a session to the run. */
@@ -234,49 +264,5 @@ final class GatherFacts {
             component ->
                 host.has(component.schema().name())
                     && component.requirements(runInputs.inventory(), host).needsProbe());
-  }
-
-  /**
-   * Takes the locks of the hosts.
-   *
-   * <p>If two runs start at the same moment, each may get some of the locks, and both would be
-   * refused. So the run that holds the lock of the alphabetically first host tries the others once
-   * more. By then the other run has given up and released its locks. The node itself also waits
-   * some seconds before it refuses a lock.
-   */
-  static final class HostLocks {
-    private final String first;
-    private final String lockOwner;
-    private volatile boolean leads;
-
-    /**
-     * @param hosts names of all hosts whose locks are taken
-     * @param lockOwner the run and its operator, shown to others who find a host locked
-     */
-    HostLocks(Collection<String> hosts, String lockOwner) {
-      this.first = hosts.isEmpty() ? "" : Collections.min(hosts);
-      this.lockOwner = lockOwner;
-    }
-
-    /**
-     * Takes the lock of a host; see {@link Session#lock}.
-     *
-     * @throws LockHeldException if another run holds it
-     */
-    Optional<String> take(Session session) {
-      Optional<String> whyUnwritable;
-      try {
-        whyUnwritable = session.lock(lockOwner);
-      } catch (LockHeldException e) {
-        if (!leads) {
-          throw e;
-        }
-        whyUnwritable = session.lock(lockOwner);
-      }
-      if (session.host().equals(first)) {
-        leads = true;
-      }
-      return whyUnwritable;
-    }
   }
 }

@@ -76,7 +76,10 @@ public record HostDisks(RunContext context, PlanContext hosts) {
 
   private List<StatusLine> systemDisks(Host host, List<DataDiskUsage.Usage> data) {
     Set<String> paths = new LinkedHashSet<>(List.of("/etc", AgentDirectory.PATH));
-    host.roles().forEach(role -> paths.addAll(List.of("/var/log/" + role, "/var/cache/" + role)));
+    for (String parent :
+        List.of("/var/log/", "/var/cache/", "/var/lib/", "/opt/groundwork-cache/")) {
+      host.roles().forEach(role -> paths.add(parent + role));
+    }
     paths.removeIf(hosts.facts(host)::isUnreadable);
     Set<String> mountPoints = new HashSet<>();
     data.stream()

@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.preflight.VulnerabilityCheck;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Starts every run: connects to the hosts, and gathers their facts. */
 public final class Preflight {
@@ -22,6 +24,7 @@ public final class Preflight {
   private final RunInputs runInputs;
 
   private ChangeableHosts.Absence absence = ChangeableHosts.Absence.NO_CHANGE;
+  private boolean keepsFailedDisks;
 
   /** How a run uses the hosts. */
   public enum Access {
@@ -40,7 +43,11 @@ public final class Preflight {
     /** Reads again and again, also from hosts whose disks have failed. */
     WATCH(false, false),
     /** Stops services, also on hosts whose disks have failed. */
-    STOP(true, true);
+    STOP(true, true),
+    /** Changes hosts, but for their {@link UnreadableParts}. */
+    REPAIR(true, true),
+    /** The dry run of a repair. */
+    REPAIR_PREVIEW(false, true);
 
     final boolean takesLocks;
     final boolean checksGates;
@@ -54,6 +61,10 @@ public final class Preflight {
     boolean toleratesFailedDisks() {
       return this == STATUS || this == WATCH || this == STOP;
     }
+
+    boolean isRepair() {
+      return this == REPAIR || this == REPAIR_PREVIEW;
+    }
   }
 
   public Preflight(RunContext context) {
@@ -62,13 +73,22 @@ public final class Preflight {
   }
 
   /**
-   * Connects to the hosts and gathers their facts. Unreachable hosts are reported. The returned
-   * plan context has no archives.
+   * Connects to the hosts and gathers their facts. Unreachable hosts are reported. Cloned machines
+   * count as unreachable, because their files describe another host. The returned plan context has
+   * no archives.
    */
   public PlanContext connect(Access access) {
-    PlanContext reached = new GatherFacts(context, access).gather();
-    context.hostOutcomes().markUnreachable(reached.unreachable());
+    return connect(access, copy -> access != Access.DESCRIBE);
+  }
 
+  /** Does the same with a part of the inventory, which may lack the original of a copy. */
+  public PlanContext connectPart(Access access) {
+    return connect(access, copy -> copy.state() != MachineCopy.OriginalState.UNLISTED);
+  }
+
+  private PlanContext connect(Access access, Predicate<MachineCopy> isLeftOut) {
+    PlanContext reached = new GatherFacts(context, access).gather(isLeftOut);
+    context.hostOutcomes().markUnreachable(reached.unreachable());
     return reached;
   }
 
@@ -82,11 +102,24 @@ public final class Preflight {
     ResolveArchives archives = new ResolveArchives(context);
     PlanContext reached = connect(access);
 
-    ChangeableHosts changeableHosts = new ChangeableHosts(context);
-    PlanContext planContext =
-        changeableHosts.select(reached, archives.finish(reached.facts().keySet()), absence);
-    changeableHosts.reportAbsent(planContext.unreachable());
+    keepsFailedDisks = access.toleratesFailedDisks();
+    PlanContext planContext = select(reached, archives.finish(reached.facts().keySet()), absence);
+    new ChangeableHosts(context).reportAbsent(planContext.unreachable());
     return planContext;
+  }
+
+  private PlanContext select(
+      PlanContext reached, Map<String, ArchiveFile> archives, ChangeableHosts.Absence allowed) {
+    ChangeableHosts changeable = new ChangeableHosts(context);
+    if (keepsFailedDisks) {
+      return changeable.select(reached, archives, allowed);
+    }
+    UnreadableParts parts = new UnreadableParts(context, reached);
+    PlanContext usable =
+        allowed == ChangeableHosts.Absence.REPAIR && parts.areSpare()
+            ? reached
+            : without(reached, parts.dropHosts());
+    return new UnreadableParts(context, changeable.select(usable, archives, allowed)).leftOut();
   }
 
   /**
@@ -127,8 +160,7 @@ public final class Preflight {
   /** Prepares a repair of hosts whose facts are known. All others count as unreachable. */
   public PlanContext prepareRepair(Map<String, Facts> facts) {
     PlanContext reached = withOthersUnreachable(facts);
-    return new ChangeableHosts(context)
-        .select(reached, reached.archives(), ChangeableHosts.Absence.REPAIR);
+    return select(reached, reached.archives(), ChangeableHosts.Absence.REPAIR);
   }
 
   /** Resolves the archives, and counts every host without facts as an unreachable member. */
@@ -140,8 +172,7 @@ public final class Preflight {
 
   /** Leaves out the clusters that only a repair may change without their unreachable members. */
   public PlanContext narrowToPlannedChange(PlanContext hosts) {
-    return new ChangeableHosts(context)
-        .select(hosts, hosts.archives(), ChangeableHosts.Absence.PLANNED_CHANGE);
+    return select(hosts, hosts.archives(), ChangeableHosts.Absence.PLANNED_CHANGE);
   }
 
   /** Continues with a host that has rebooted, over a new session, and takes its lock again. */
@@ -185,8 +216,7 @@ public final class Preflight {
 
   private PlanContext withoutLostHosts(PlanContext planContext, Set<String> lost) {
     ChangeableHosts changeableHosts = new ChangeableHosts(context);
-    PlanContext rest =
-        changeableHosts.select(without(planContext, lost), planContext.archives(), absence);
+    PlanContext rest = select(without(planContext, lost), planContext.archives(), absence);
     Set<String> absent = new TreeSet<>(lost);
     absent.retainAll(rest.unreachable());
     changeableHosts.reportAbsent(absent);
@@ -208,8 +238,11 @@ public final class Preflight {
 
   private void tellMissing(String host) {
     String text =
-        "not checked, because it cannot be reached; its clusters are checked only through"
-            + " the other members";
+        "not checked, because it "
+            + (context.sessionPool().copyFailure(host).isPresent()
+                ? "is a copy"
+                : "cannot be reached")
+            + "; its clusters are checked only through the other members";
     runInputs.events().add(new Event.Note(host, "", text));
   }
 

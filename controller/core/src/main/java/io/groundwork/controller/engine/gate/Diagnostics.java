@@ -89,28 +89,31 @@ final class Diagnostics {
     }
     String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
     return cause(host, diagnosisRequest, seen, symptoms)
-        .map(
-            c ->
-                new Reason(
-                    host,
-                    symptoms.state(),
-                    c.name(),
-                    c.meaning(),
-                    c.next().replace("--limit HOST", "--limit " + host),
-                    c.line()))
+        .map(cause -> reason(host, symptoms, cause))
         .orElseGet(() -> unknown(host, symptoms));
+  }
+
+  private static Reason reason(String host, Symptoms symptoms, RecognizedCause cause) {
+    String next = cause.next().replace("--limit HOST", "--limit " + host);
+    return new Reason(host, symptoms.state(), cause.name(), cause.meaning(), next, cause.line());
   }
 
   private Optional<RecognizedCause> cause(
       String host, DiagnosisRequest request, String error, Symptoms symptoms) {
-    return FailureCause.of(
-        error,
-        symptoms.logText(),
-        new PresentState(
-            query -> context.sessionPool().send(host, query),
-            symptoms.state(),
-            request.paths(),
-            requests.user(host, request.unit())));
+    Optional<RecognizedCause> logged =
+        FailureCause.of(
+            error,
+            symptoms.logText(),
+            new PresentState(
+                query -> context.sessionPool().send(host, query),
+                symptoms.state(),
+                request.paths(),
+                requests.user(host, request.unit())));
+    if ((symptoms.isHealthy() && logged.isEmpty())
+        || logged.filter(FailureCause::isFullDisk).isPresent()) {
+      return logged;
+    }
+    return new DamageSearch(context).cause(host, request.unit(), logged).or(() -> logged);
   }
 
   /**
@@ -119,8 +122,9 @@ final class Diagnostics {
    */
   boolean failureRecurs(Gate.Suspect service) {
     return FailureCause.of("", ask(service.host(), requests.of(service)).logText())
-        .filter(RecognizedCause::isPermanent)
-        .isPresent();
+            .filter(RecognizedCause::isPermanent)
+            .isPresent()
+        || new DamageSearch(context).of(service.host(), service.unit()).isPresent();
   }
 
   /**
@@ -154,12 +158,13 @@ final class Diagnostics {
         .orElse("");
   }
 
-  /** Checks whether the log of a service shows a known cause. */
-  boolean hasKnownCause(Gate.Suspect service) {
+  /** Returns the known cause that the log of a service shows, and reports no symptoms. */
+  Optional<Reason> knownCause(Gate.Suspect service) {
     DiagnosisRequest request = requests.of(service);
-    return cause(service.host(), request, "", symptoms(service.host(), request))
+    Symptoms symptoms = symptoms(service.host(), request);
+    return cause(service.host(), request, "", symptoms)
         .filter(cause -> !cause.name().isEmpty())
-        .isPresent();
+        .map(cause -> reason(service.host(), symptoms, cause));
   }
 
   /** Describes a failure for which the log has no error. */

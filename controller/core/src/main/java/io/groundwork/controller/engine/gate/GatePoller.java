@@ -50,6 +50,12 @@ public final class GatePoller {
   /** The number of progress steps of all starting services. */
   private final AtomicLong startSteps = new AtomicLong();
 
+  /** Follows a wait. */
+  interface WaitListener {
+    /** Returns the same verdict, or one that ends the wait. */
+    Verdict stillClosed(Verdict verdict, Duration withoutProgress);
+  }
+
   /**
    * @param failureRecurs checks whether the cause of a service's failure will recur at every start
    */
@@ -70,22 +76,31 @@ public final class GatePoller {
    * @throws InterruptedException as soon as the thread is interrupted
    */
   public Verdict await(Gate gate, GateTimeout timeout) throws InterruptedException {
-    return await(gate, timeout, () -> gate.check(nodeQueries));
+    return await(gate, timeout, (verdict, time) -> verdict);
+  }
+
+  /** Waits for a gate, and tells the listener of each poll that finds it closed. */
+  Verdict await(Gate gate, GateTimeout timeout, WaitListener listener) throws InterruptedException {
+    return await(gate, timeout, () -> gate.check(nodeQueries), listener);
   }
 
   /** Does the same for a gate that is checked in another way. */
-  Verdict await(Gate gate, GateTimeout timeout, Supplier<Verdict> check)
+  Verdict await(Gate gate, GateTimeout timeout, Supplier<Verdict> check, WaitListener listener)
       throws InterruptedException {
     GateProgress progress = observe(gate, timeout);
     try {
-      return poll(gate, timeout, check, progress);
+      return poll(gate, timeout, check, progress, listener);
     } finally {
       release(progress);
     }
   }
 
   private Verdict poll(
-      Gate gate, GateTimeout timeout, Supplier<Verdict> check, @Nullable GateProgress progress)
+      Gate gate,
+      GateTimeout timeout,
+      Supplier<Verdict> check,
+      @Nullable GateProgress progress,
+      WaitListener listener)
       throws InterruptedException {
     long start = ticker.nanos();
     long lastProgress = start;
@@ -106,6 +121,9 @@ public final class GatePoller {
         reported = verdict.why();
         events.add(
             new Event.GateWaiting(gate.host(), gate.component(), gate.name(), verdict.why()));
+      }
+      if (verdict instanceof Verdict.NotYet) {
+        verdict = listener.stillClosed(verdict, Duration.ofNanos(now - lastProgress));
       }
       if (Thread.interrupted()) {
         throw new InterruptedException();

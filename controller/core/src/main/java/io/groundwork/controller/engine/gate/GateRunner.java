@@ -1,8 +1,10 @@
 package io.groundwork.controller.engine.gate;
 
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -12,6 +14,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.Ticker;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
 import io.groundwork.controller.report.RunAbortedException;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -31,16 +35,11 @@ import org.jspecify.annotations.Nullable;
  * diagnoses the hosts that the gate names as suspects. Cancelling the run ends all waiting.
  */
 public final class GateRunner {
-  /**
-   * The maximum number of members to diagnose. If many members are unhealthy, a few are enough to
-   * explain it.
-   */
-  private static final int MAX_DIAGNOSED = 5;
-
   private static final Duration BETWEEN_DISK_CHECKS = Duration.ofSeconds(5);
 
   private final RunContext context;
   private final Diagnostics diagnostics;
+  private final StallDiagnosis stalls;
   private final GatePoller gatePoller;
   private final Function<Gate, GateTimeout> timeouts;
   private final Set<InterruptibleWait> waits;
@@ -56,6 +55,7 @@ public final class GateRunner {
   public GateRunner(RunContext context, PhaseList phaseList) {
     this.context = context;
     this.diagnostics = new Diagnostics(context, phaseList);
+    this.stalls = new StallDiagnosis(context, phaseList, diagnostics);
     this.gatePoller =
         new GatePoller(
             context.runInputs().ticker(),
@@ -70,6 +70,7 @@ public final class GateRunner {
   private GateRunner(GateRunner other, Function<Gate, GateTimeout> timeouts) {
     this.context = other.context;
     this.diagnostics = other.diagnostics;
+    this.stalls = other.stalls;
     this.gatePoller = other.gatePoller;
     this.timeouts = timeouts;
     this.waits = other.waits;
@@ -154,41 +155,16 @@ public final class GateRunner {
     return diagnostics.diagnose(hostPhase, stuck, error);
   }
 
-  /**
-   * Diagnoses why a gate is closed. Returns the reason of the first unhealthy suspect. Of several
-   * healthy ones, only one with a known cause is blamed, because all log the errors of the others.
-   */
-  private @Nullable Reason diagnose(Gate gate, String why) {
-    List<Gate.Suspect> suspects = gate.suspects();
-    List<Boolean> healthy =
-        HostExecutor.awaitAll(
-            suspects.stream()
-                .map(s -> context.executor().start(() -> diagnostics.isHealthy(s)))
-                .toList());
-    List<Gate.Suspect> blamed =
-        suspects.stream()
-            .filter(s -> suspects.size() == 1 || !healthy.get(suspects.indexOf(s)))
-            .toList();
-    if (blamed.isEmpty()) {
-      blamed = suspects.stream().filter(diagnostics::hasKnownCause).toList();
-    }
-    if (blamed.isEmpty() && !suspects.isEmpty()) {
-      // The support archive gets one of them, and the gate's own words may name a known cause.
-      Reason reason = diagnostics.diagnose(suspects.get(0), why);
-      return reason.cause().isEmpty() ? null : reason;
-    }
-    List<Reason> reasons =
-        blamed.stream().limit(MAX_DIAGNOSED).map(s -> diagnostics.diagnose(s, why)).toList();
-    return reasons.isEmpty() ? null : reasons.get(0);
-  }
-
   private Verdict check(Gate gate) {
     reportActivity(gate);
     Ticker ticker = context.runInputs().ticker();
     long start = ticker.nanos();
-    Verdict verdict = await(gate);
+    StallDiagnosis.Watch watch = stalls.watch(gate);
+    Verdict verdict = await(gate, watch);
     long millis = (ticker.nanos() - start) / 1_000_000;
     boolean passed = verdict instanceof Verdict.Pass;
+    Optional<StallCause> cause = passed ? Optional.empty() : watch.causeOf(verdict);
+    Reason reason = cause.map(StallCause::reason).orElse(null);
     context.report(
         new Event.GateChecked(
                 gate.host(),
@@ -197,12 +173,22 @@ public final class GateRunner {
                 passed ? "pass" : verdict instanceof Verdict.Never ? "never" : "not-yet",
                 verdict instanceof Verdict.Pass pass ? pass.proof() : verdict.why(),
                 millis,
-                passed ? null : diagnose(gate, verdict.why()))
-            .withAdvice(verdict instanceof Verdict.Never never ? never.advice() : null));
+                reason)
+            .withAdvice(advice(verdict, cause)));
     return verdict;
   }
 
-  private Verdict await(Gate gate) {
+  private static @Nullable Advice advice(Verdict verdict, Optional<StallCause> cause) {
+    Reason reason = cause.map(StallCause::reason).orElse(null);
+    if (reason != null && reason.cause().equals(FileDamage.CHECK)) {
+      return FileDamage.repair(reason.host());
+    }
+    return verdict instanceof Verdict.Never never && never.advice() != null
+        ? never.advice()
+        : cause.map(StallCause::advice).orElse(null);
+  }
+
+  private Verdict await(Gate gate, GatePoller.WaitListener listener) {
     InterruptibleWait wait =
         new InterruptibleWait(
             gate.suspects(),
@@ -211,9 +197,10 @@ public final class GateRunner {
     waits.add(wait);
     try {
       context.cancellation().throwIfCancelled();
+      GateTimeout timeout = context.scope().isDryRun() ? GateTimeout.ONCE : timeouts.apply(gate);
       return gate instanceof TrialGate trial
-          ? gatePoller.await(gate, timeouts.apply(gate), () -> trial.attempt(context.sessionPool()))
-          : gatePoller.await(gate, timeouts.apply(gate));
+          ? gatePoller.await(gate, timeout, () -> trial.attempt(context.sessionPool()), listener)
+          : gatePoller.await(gate, timeout, listener);
     } catch (InterruptedException e) {
       String full = wait.fullDisk();
       if (full.isEmpty() || context.cancellation().isCancelled()) {

@@ -22,6 +22,9 @@ public record GateTimeout(
     Duration total,
     @Nullable Function<NodeQueries, OptionalLong> bytesToCopy) {
 
+  /** Checks a gate without waiting. */
+  static final GateTimeout ONCE = new GateTimeout(Duration.ZERO, Duration.ZERO, null);
+
   /** Enough for an election or a lost packet, but not for a start. */
   private static final Duration RUNNING_SERVICE = Duration.ofSeconds(15);
 

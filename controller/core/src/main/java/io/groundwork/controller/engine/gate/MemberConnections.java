@@ -4,19 +4,24 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults.Outcome;
 import io.groundwork.agent.query.PortResults.Result;
 import io.groundwork.agent.query.PortResults.Target;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.ConnectedHosts;
 import io.groundwork.controller.engine.facts.PortRoutes;
 import io.groundwork.controller.engine.facts.PortRoutes.Route;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +29,34 @@ import java.util.stream.Collectors;
  * connections outlive a firewall that has closed, so a healthy cluster proves nothing.
  */
 record MemberConnections(RunContext context, PlanContext hosts, MemberComponent component) {
+  static final String FROZEN = "frozen";
+  static final String FOREIGN = "foreign-process";
+
+  /**
+   * Tests the members that run now: those of a component, and if they answer, those of the earlier
+   * components of its cluster.
+   */
+  static List<Finding> ofCluster(RunContext context, String name) {
+    Map<String, Component> components = context.runInputs().components();
+    Inventory inventory = context.runInputs().inventory();
+    if (!(components.get(name) instanceof MemberComponent own)) {
+      return List.of();
+    }
+    PlanContext hosts = new ConnectedHosts(context).read();
+    List<String> names =
+        context.runInputs().playbook().plays().stream().map(Play::component).distinct().toList();
+    for (int i = names.indexOf(name); i >= 0; i--) {
+      if (components.get(names.get(i)) instanceof MemberComponent member
+          && Objects.equals(member.cluster(inventory), own.cluster(inventory))) {
+        List<Finding> found =
+            new MemberConnections(context, hosts, member).findings(hosts.hostsWith(names.get(i)));
+        if (!found.isEmpty()) {
+          return found;
+        }
+      }
+    }
+    return List.of();
+  }
 
   List<Finding> findings(List<Host> members) {
     PortRoutes tests = new PortRoutes(context, hosts);
@@ -67,8 +100,33 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
       } else if (!own.isEmpty()) {
         findings.add(blocked(host.name(), own, Objects.requireNonNull(failed.get(own.get(0)))));
       }
+      foreign(host).ifPresent(findings::add);
     }
     return findings;
+  }
+
+  /** Finds a process that listens in place of the member, such as one that was started by hand. */
+  private Optional<Finding> foreign(Host host) {
+    String unit = name() + ".service";
+    List<Facts.Listener> listeners = hosts.facts(host).listeners();
+    if (listeners.stream().anyMatch(each -> each.unit().equals(unit))) {
+      return Optional.empty();
+    }
+    List<Integer> ports = component.servedPorts(hosts, host).stream().map(Target::port).toList();
+    return listeners.stream()
+        .filter(each -> each.pid() > 0 && ports.contains(each.port()))
+        .findFirst()
+        .map(
+            each ->
+                Finding.error(
+                    host.name(),
+                    FOREIGN,
+                    "port %d belongs to %s (process %d), not to %s"
+                        .formatted(each.port(), each.process(), each.pid(), unit),
+                    "that process may have other settings, and the unit cannot start beside it",
+                    Advice.of(
+                        AdviceStep.HostTask.RUN_AS_ROOT.on(host.name(), "kill " + each.pid()),
+                        AdviceStep.run("start", "--only", name(), "--limit", host.name()))));
   }
 
   private String name() {
@@ -103,7 +161,7 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
   private Finding frozen(String host) {
     return Finding.error(
         host,
-        "frozen",
+        FROZEN,
         name() + ".service runs, but does not answer, not even on its own host",
         "unless it is still starting, the process is suspended, stuck in garbage collection or on a disk, or can take no more connections",
         Advice.of(AdviceStep.run("restart", "--only", name(), "--limit", host)));

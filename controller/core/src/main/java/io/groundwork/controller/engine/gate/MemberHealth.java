@@ -4,12 +4,16 @@ import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.ProcessHealth.Crash;
 import io.groundwork.agent.query.ProcessHealth.Use;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.diagnosis.FailureCause;
 import io.groundwork.controller.diagnosis.RecognizedCause;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
@@ -25,13 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what no gate sees of a member: that it answers new connections, has not crashed, and is
- * far from the limits of its process.
+ * Checks what no gate sees of a member: that it runs as it was installed, answers new connections,
+ * has not crashed, and is far from the limits of its process.
  */
 public record MemberHealth(RunContext context, PlanContext hosts) {
   private static final int QUERY_MILLIS = 40_000;
   private static final int NEAR_PERCENT = 80;
   private static final Duration REMEMBERED = Duration.ofDays(7);
+
+  /** Checks whether a finding says that a member does not serve, although its port is open. */
+  public static boolean isOutage(String check) {
+    return check.equals(MemberConnections.FROZEN) || check.equals(MemberConnections.FOREIGN);
+  }
 
   /** Returns the findings about the selected members, by component. */
   public Map<String, List<Finding>> findings() {
@@ -54,9 +63,14 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
                         .executor()
                         .start(
                             () -> new MemberConnections(context, hosts, member).findings(members)));
-                members.forEach(
-                    host ->
-                        own.add(context.executor().start(() -> process(host, name + ".service"))));
+                LiveChecks live = member.liveChecks(hosts);
+                for (Host host : members) {
+                  own.add(context.executor().start(() -> process(host, name + ".service")));
+                  own.add(
+                      context
+                          .executor()
+                          .start(() -> live.checkOnHost(host, context.sessionPool())));
+                }
                 checks.put(name, own);
               }
             });
@@ -82,6 +96,7 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
     ProcessHealth health = result.answer();
     return Stream.of(
             Stream.ofNullable(health.crash()).flatMap(crash -> crashed(host, unit, crash)),
+            notAsInstalled(host, unit, health),
             near(
                 host,
                 unit,
@@ -96,6 +111,28 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
                 "Raise vm.max_map_count, or keep fewer log segments."))
         .flatMap(each -> each)
         .toList();
+  }
+
+  private static Stream<Finding> notAsInstalled(Host host, String unit, ProcessHealth health) {
+    List<String> seen = new ArrayList<>();
+    if (!health.startsAtBoot()) {
+      seen.add(unit + " is not enabled");
+    }
+    if (!health.changed().isEmpty()) {
+      seen.add(
+          "changed or deleted since " + unit + " started: " + Format.shortList(health.changed()));
+    }
+    Advice advice = Advice.of(AdviceStep.run("install"));
+    return seen.stream()
+        .map(
+            each ->
+                Finding.error(
+                        host.name(),
+                        "not-as-installed",
+                        each,
+                        "after a crash or a reboot, it may not come back as it runs now",
+                        advice)
+                    .withLevel(Event.Level.WARNING));
   }
 
   private Stream<Finding> crashed(Host host, String unit, Crash crash) {

@@ -46,4 +46,9 @@ record PolledStep(Step step, NodeChanges nodeChanges) implements Gate {
   public Verdict check(NodeQueries nodeQueries) {
     return step.run(nodeChanges);
   }
+
+  @Override
+  public boolean isAdvancing() {
+    return step.isAdvancing();
+  }
 }

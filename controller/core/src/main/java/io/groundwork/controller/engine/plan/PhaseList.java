@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.Takeover;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The phases of a run, in order, limited to the selected hosts and components. */
 public record PhaseList(List<Phase> phases) {
@@ -159,17 +161,27 @@ public record PhaseList(List<Phase> phases) {
 
   private static Phase limited(
       Phase phase, Play play, PlanContext planContext, Set<String> changeableHosts) {
+    Predicate<String> isLeftDown =
+        host -> planContext.leftDown().contains(new ClusterMember(host, play.component()));
     var work = new LinkedHashMap<String, List<Resource>>();
     phase
         .resourcesByHost()
         .forEach(
             (name, resources) -> {
               Host host = planContext.inventory().hosts().get(name);
-              if (host != null && play.covers(host) && changeableHosts.contains(name)) {
+              if (host != null
+                  && play.covers(host)
+                  && changeableHosts.contains(name)
+                  && !isLeftDown.test(name)) {
                 work.put(name, resources);
               }
             });
-    return work.isEmpty() ? phase.withoutChanges() : phase.with(work);
+    Phase rest =
+        phase.withGates(
+            phase.gates().stream()
+                .filter(gate -> gate.host() == null || !isLeftDown.test(gate.host()))
+                .toList());
+    return work.isEmpty() ? rest.withoutChanges() : rest.with(work);
   }
 
   /** Returns the phases of a host in order, without those that have no resources for it. */

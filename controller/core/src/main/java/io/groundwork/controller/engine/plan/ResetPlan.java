@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
@@ -34,6 +35,7 @@ public final class ResetPlan {
   private final PhaseList allPhases;
   private final boolean deletesData;
   private final List<AdoptedMember> adopted;
+  private Map<ClusterMember, List<Resource>> unplanned = Map.of();
 
   ResetPlan(
       PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
@@ -58,10 +60,12 @@ public final class ResetPlan {
       PhaseList allPhases,
       boolean deletesData,
       List<AdoptedMember> adopted) {
+    ResetPlan plan = new ResetPlan(install, allPhases, deletesData, adopted);
     if (deletesData) {
       new FormerInstallation(adopted).requireDeletable(context, planContext, install);
+      plan.unplanned = new UnplannedData(context, planContext, install).deletions();
     }
-    return new ResetPlan(install, allPhases, deletesData, adopted);
+    return plan;
   }
 
   /** Returns the phases of the reset. */
@@ -107,6 +111,11 @@ public final class ResetPlan {
 
   private List<Resource> reverse(Phase phase, String host, List<Resource> resources) {
     List<Resource> back = new ArrayList<>(revert(host).revert(resources));
+    if (resources.stream()
+        .anyMatch(each -> each instanceof Directory directory && directory.data())) {
+      // First, because they are recognized by the other directories and by the records.
+      back.addAll(0, unplanned.getOrDefault(new ClusterMember(host, phase.component()), List.of()));
+    }
     if (resources.stream().anyMatch(Packages.class::isInstance)) {
       for (HostPhase hostPhase : install.hostPhases(host)) {
         if (hostPhase.phase().component().equals(phase.component())) {

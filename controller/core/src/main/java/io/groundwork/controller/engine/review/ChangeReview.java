@@ -115,7 +115,11 @@ public final class ChangeReview {
    * @throws RunAbortedException if there is an error; the findings have been reported
    */
   public <C extends IntendedChange> C require(PlanContext hosts, Function<PlanContext, C> planner) {
-    C change = review(hosts, planner, new Preflight(context)::narrowToPlannedChange);
+    C change =
+        review(
+            hosts,
+            planner,
+            new Preflight(context.withInventory(hosts.inventory()))::narrowToPlannedChange);
     if (passed == null) {
       throw new RunAbortedException("the review has found errors");
     }
@@ -135,7 +139,7 @@ public final class ChangeReview {
     passed = null;
     identify(hosts);
     RepairScope repair =
-        command.bringsMembersBack()
+        command.mayRepair()
             ? new RepairScope(
                 new StoppedMembers(context.withInventory(hosts.inventory()), hosts),
                 command,
@@ -179,7 +183,8 @@ public final class ChangeReview {
       // With nothing else to do, the review of the whole change says what the missing data costs.
       boolean isFutile =
           !change.plan().hasDrift() && hosts.unreachable().isEmpty() && repair.lacksOnlyData();
-      if (change.isRepair() && !isFutile) {
+      // A command that writes no files is refused for those that differ, with the way to mend them.
+      if (change.isRepair() ? !isFutile : !command.appliesInventory()) {
         return Optional.of(change);
       }
     }
@@ -201,6 +206,18 @@ public final class ChangeReview {
   public <T> T resume(Supplier<T> planner) {
     IntendedChange unused = requirePassed();
     return context.sessionPool().allowChangesDuring(planner);
+  }
+
+  /** Lets this work clear a cloned machine. It is no member, so no check of a cluster applies. */
+  public void clearCopy(Runnable work) {
+    boolean unused =
+        context
+            .sessionPool()
+            .allowChangesDuring(
+                () -> {
+                  work.run();
+                  return true;
+                });
   }
 
   private void warnIfOlder(PlanContext hosts, @Nullable IntendedChange change) {

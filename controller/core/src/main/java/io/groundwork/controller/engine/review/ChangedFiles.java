@@ -1,28 +1,65 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.ProgramFile;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.facts.InventoryHistory;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.ClusterPlan.Item;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Refuses to start services whose files differ from the inventory: no plan has shown them. */
-final class ChangedFiles {
+public final class ChangedFiles {
   private ChangedFiles() {}
 
   static List<Event> findings(ClusterPlan plan) {
-    List<Event> findings = new ArrayList<>();
-    plan.itemsByHost()
-        .forEach(
-            (host, items) ->
-                items.stream()
-                    .filter(item -> differs(item, items) && !staysDown(plan, host))
-                    .forEach(item -> findings.add(finding(host, item))));
-    return findings;
+    return changed(plan).map(item -> finding(item.hostPhase().host(), item)).toList();
+  }
+
+  /**
+   * Returns the changes that a running service would restart for. It needs none for a certificate,
+   * or for the id in a new data directory.
+   */
+  static Stream<Item> ofServices(ClusterPlan plan) {
+    return changed(plan)
+        .filter(item -> !isTakenAsItComes(item, plan.items(item.hostPhase().host())));
+  }
+
+  /** Checks whether a service gets back a file of the inventory that was installed last. */
+  public static boolean isRestored(Item item, PlanContext hosts) {
+    Facts facts = hosts.facts().getOrDefault(item.hostPhase().host(), Facts.NONE);
+    return (item.resource() instanceof File || item.resource() instanceof Unit)
+        && ServiceStartRecord.of(facts, item.hostPhase().phase().component() + ".service") != null
+        && hosts.facts().values().stream()
+            .flatMap(each -> InventoryHistory.of(each).stream())
+            .reduce(InventoryHistory.NONE, InventoryHistory::and)
+            .endsWith(InventoryHistory.digest(hosts.inventory()));
+  }
+
+  private static boolean isTakenAsItComes(Item item, List<Item> all) {
+    Resource resource = item.resource();
+    return (resource instanceof File || resource instanceof KafkaStorage)
+        && all.stream()
+            .noneMatch(
+                each -> each.resource() instanceof Service service && service.reads(resource));
+  }
+
+  private static Stream<Item> changed(ClusterPlan plan) {
+    return plan.itemsByHost().keySet().stream()
+        .filter(host -> !staysDown(plan, host))
+        .flatMap(host -> plan.items(host).stream().filter(item -> differs(item, plan.items(host))));
   }
 
   /** A reinstalled host also lacks its JDK, which no service of this run reads. */
@@ -49,11 +86,12 @@ final class ChangedFiles {
 
   private static Event finding(String host, Item item) {
     return Event.Finding.error(
-        host,
-        item.hostPhase().phase().component() + "-files",
-        item.resource().id() + " differs from the inventory",
-        "a start would apply changes that no plan has shown",
-        "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"
-            + " need it.");
+            host,
+            item.hostPhase().phase().component() + "-files",
+            item.resource().id() + " differs from the inventory",
+            "a start would apply changes that no plan has shown",
+            "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"
+                + " need it.")
+        .withAdvice(Advice.of(AdviceStep.run("install")));
   }
 }

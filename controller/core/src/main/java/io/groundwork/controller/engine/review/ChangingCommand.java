@@ -28,11 +28,15 @@ public enum ChangingCommand {
 
   /** Checks whether the inventory describes what is on the hosts of its plan afterwards. */
   boolean appliesInventory() {
-    return this == INSTALL || this == REMOVE_HOST || this == REMOVE_DEAD_HOST || this == REBUILD;
+    return this == INSTALL || removesHost() || this == REBUILD;
   }
 
-  /** Checks whether it is meant to start members, so that its change may be a repair. */
-  boolean bringsMembersBack() {
-    return this == INSTALL || this == START || this == REBUILD;
+  boolean removesHost() {
+    return this == REMOVE_HOST || this == REMOVE_DEAD_HOST;
+  }
+
+  /** Checks whether its plan has the members' services, so that a repair must leave some out. */
+  boolean mayRepair() {
+    return appliesInventory() || this == START;
   }
 }

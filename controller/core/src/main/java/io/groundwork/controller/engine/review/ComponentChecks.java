@@ -12,6 +12,7 @@ import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.GatherConditions;
 import io.groundwork.controller.engine.facts.TakeoverChecks;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.preflight.NodeConditions;
 import io.groundwork.controller.preflight.PreflightChecks;
@@ -22,6 +23,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +54,10 @@ public record ComponentChecks(RunContext context) {
 
   /** Checks the inventory against the facts of the machines. */
   List<Finding> requirements(PlanContext hosts) {
-    return components().stream().flatMap(each -> requirements(hosts, each).stream()).toList();
+    return components().stream()
+        .sorted(Comparator.comparing(Component::plansOthers))
+        .flatMap(each -> requirements(hosts, each).stream())
+        .toList();
   }
 
   List<Finding> requirements(PlanContext hosts, Component component) {
@@ -60,7 +65,14 @@ public record ComponentChecks(RunContext context) {
     if (!hosts.hostsWith(component.schema().name()).isEmpty()) {
       component.preflight(hosts, findings);
     }
-    return findings.all();
+    // Such a finding may take an unreadable path for a missing one.
+    UnreadableParts unreadable = new UnreadableParts(context, hosts);
+    return findings.all().stream()
+        .filter(
+            each ->
+                each.host() == null
+                    || !unreadable.on(each.host()).contains(component.schema().name()))
+        .toList();
   }
 
   /** Reports edits and members of the selected components, for a run that changes nothing. */
@@ -169,6 +181,7 @@ public record ComponentChecks(RunContext context) {
         if (isAffected
             && isInScope(host.name())
             && own != LiveChecks.NONE
+            && !plan.planContext().isAway(host, component.schema().name())
             && !plan.bringsPrograms(host.name(), deleted)) {
           checks.add(found -> own.checkStart(host, deleted, context.sessionPool(), found));
         }

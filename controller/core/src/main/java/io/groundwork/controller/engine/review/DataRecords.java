@@ -73,7 +73,10 @@ final class DataRecords {
           .filter(each -> isSelected(each.component()) && !paths.contains(each.path()))
           .forEach(expected::add);
       Predicate<RecordedDirectory> isDropped =
-          each -> isSelected(each.component()) && !paths.contains(each.path());
+          each ->
+              isSelected(each.component())
+                  && !paths.contains(each.path())
+                  && !data.facts().isUnreadable(each.path());
       Predicate<RecordedDirectory> waits =
           each -> each.isInUse() && unreviewed.contains(each.component());
       List<String> droppedLater = paths(data, isDropped.and(waits));

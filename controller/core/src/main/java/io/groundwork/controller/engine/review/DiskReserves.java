@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.DiskRelief;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ record DiskReserves(RunContext context, PlanContext hosts) {
       if (context.runInputs().components().get(name) instanceof DiskRelief component) {
         hosts.hostsWith(name).stream()
             .filter(host -> on.contains(host.name()))
+            .filter(host -> !new UnreadableParts(context, hosts).on(host.name()).contains(name))
             .forEach(
                 host -> changes.add(Map.of(host.name(), change.apply(component.reserve(host)))));
       }

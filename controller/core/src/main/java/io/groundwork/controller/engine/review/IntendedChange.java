@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a command is about to do. The command describes it; {@link ChangeReview} judges it. */
@@ -37,20 +38,26 @@ public interface IntendedChange {
 
   /**
    * Checks whether the change makes nothing worse, and so needs no healthy cluster. It restarts no
-   * service, and starts only members whose files are in place. It gives no disk to a member that
-   * stays down: a blank one would pass for the one with the data.
+   * service, and changes nothing that one starts with, unless that {@link #isHarmless}. It gives no
+   * disk to a member that stays down: a blank one would pass for the one with the data.
    */
   default boolean isRepair() {
     PlanContext hosts = plan().planContext();
-    return ChangedFiles.findings(inventoryPlan()).isEmpty()
+    return Stream.concat(
+                ChangedFiles.ofServices(inventoryPlan()),
+                plan().drifted().filter(item -> item.observation().drift().needsRestart()))
+            .allMatch(this::isHarmless)
         && plan()
             .drifted()
-            .noneMatch(
+            .filter(
                 item ->
-                    item.observation().drift().needsRestart()
-                        || ((item.resource() instanceof DataDisk
-                                || item.resource() instanceof ExistingDisk)
-                            && hosts.hostsLeftDown().contains(item.hostPhase().host())));
+                    item.resource() instanceof DataDisk || item.resource() instanceof ExistingDisk)
+            .noneMatch(item -> hosts.hostsLeftDown().contains(item.hostPhase().host()));
+  }
+
+  /** Checks whether a repair may include this restart, or this change of a service's file. */
+  default boolean isHarmless(ClusterPlan.Item item) {
+    return false;
   }
 
   /** Returns the members that would start without their data, after the command's preparations. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
@@ -13,20 +14,23 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
  * What a change can do without, if it {@link IntendedChange#isRepair is a repair}.
  *
- * <p>A stopped member stays down if it is damaged, or if the command does not act on it. The rest
- * of a quorum must be a majority. Errors about disks that the repair does not use are set aside.
- * They are reported once it is known whether they stop the run.
+ * <p>A stopped member stays down if it is damaged, or if the command does not act on it. So does
+ * whatever uses a path that cannot be read. The rest of a quorum must be a majority. Errors about
+ * disks that the repair does not use are set aside. They are reported once it is known whether they
+ * stop the run.
  */
 final class RepairScope {
   /** These concern one machine alone. A wrong id or cluster may be blamed on the other host. */
   private static final Set<String> DISK_CHECKS =
       Set.of(
           PathFileSystem.DATA_PLACE,
+          FileDamage.CHECK,
           "data-disk",
           "data-owner",
           "log-dirs",
@@ -36,6 +40,7 @@ final class RepairScope {
 
   private final ChangingCommand command;
   private final Target target;
+  private final boolean hasUnreadablePaths;
   private final Set<ClusterMember> leftDown = new HashSet<>();
 
   /** The errors about the disks of all members, and of those that the run starts. */
@@ -51,15 +56,27 @@ final class RepairScope {
       StoppedMembers members, ChangingCommand command, Target target, DataDecisions decisions) {
     this.command = command;
     this.target = target;
+    leftDown.addAll(members.unreadable().all());
+    hasUnreadablePaths = !leftDown.isEmpty();
     for (MemberComponent component : members.components()) {
       List<StoppedMembers.Stopped> stopped = members.of(component);
-      ofMembers.addAll(members.diskErrors(component));
+      List<Finding> diskErrors = members.diskErrors(component);
+      ofMembers.addAll(diskErrors);
       List<StoppedMembers.Stopped> down =
           stopped.stream().filter(each -> staysDown(each, decisions)).toList();
-      String name = component.schema().name();
-      int rest = members.hosts().hostsWith(name).size() - down.size();
-      if (rest > (component.isQuorum() ? members.hosts().inventory().with(name).size() / 2 : 0)) {
-        down.forEach(each -> leave(each, each.damage(decisions)));
+      Set<ClusterMember> away = new HashSet<>();
+      down.forEach(each -> away.add(each.member()));
+      if (command.removesHost() && !component.isQuorum()) {
+        // One that still runs on a bad disk must not get the work of the member that leaves.
+        diskErrors.forEach(
+            each ->
+                away.add(
+                    new ClusterMember(
+                        Objects.requireNonNull(each.host()), component.schema().name())));
+      }
+      if (away.size() <= members.unreadable().spareMembers(component)) {
+        leftDown.addAll(away);
+        down.forEach(each -> explain(each, each.damage(decisions)));
       }
       stopped.stream()
           .filter(each -> isTarget(each.member()) && !leftDown.contains(each.member()))
@@ -84,8 +101,7 @@ final class RepairScope {
         && target.components().contains(member.component());
   }
 
-  private void leave(StoppedMembers.Stopped stopped, List<Finding> damage) {
-    leftDown.add(stopped.member());
+  private void explain(StoppedMembers.Stopped stopped, List<Finding> damage) {
     for (Finding each : damage.isEmpty() ? List.of(stopped.finding()) : damage) {
       causes.put(each, isTarget(stopped.member()) ? Level.ERROR : Level.WARNING);
     }
@@ -102,8 +118,9 @@ final class RepairScope {
 
   /** Checks whether all damage is missing data of members that the command was meant to start. */
   boolean lacksOnlyData() {
-    return remainingDamage().stream()
-        .allMatch(each -> RunContext.isError(each) && each.check().equals(MissingData.CHECK));
+    return !hasUnreadablePaths
+        && remainingDamage().stream()
+            .allMatch(each -> RunContext.isError(each) && each.check().equals(MissingData.CHECK));
   }
 
   /** Takes a finding that does not concern the repair, and returns whether it was one. */

@@ -5,7 +5,9 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
@@ -14,13 +16,28 @@ import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Finds the members of clusters that do not run, and what keeps each of them from starting. */
-public record StoppedMembers(RunContext context, PlanContext hosts) {
+public final class StoppedMembers {
   static final String CHECK = "member-down";
+
+  private final RunContext context;
+  private final PlanContext hosts;
+  private final UnreadableParts unreadable;
+
+  /** Each takes a whole preflight of its component. */
+  private final Map<MemberComponent, List<Finding>> diskErrors = new HashMap<>();
+
+  public StoppedMembers(RunContext context, PlanContext hosts) {
+    this.context = context;
+    this.hosts = hosts;
+    this.unreadable = new UnreadableParts(context, hosts);
+  }
 
   /**
    * A member whose host answers.
@@ -83,15 +100,16 @@ public record StoppedMembers(RunContext context, PlanContext hosts) {
     List<Host> stopped =
         hosts.hostsWith(name).stream()
             .filter(host -> hosts.facts(host).pendingTakeover(unit) == null)
+            .filter(host -> !unreadable().on(host.name()).contains(name))
             .filter(
                 host ->
                     hosts.facts(host).listeners().stream()
                         .noneMatch(each -> each.unit().equals(unit)))
             .toList();
-    if (stopped.isEmpty() || !hasRun(name)) {
+    if (stopped.isEmpty() || !(hasRun(name) || (component.isDispensable() && isRecorded(name)))) {
       return List.of();
     }
-    List<Finding> diskErrors = diskErrors(component);
+    List<Finding> errors = diskErrors(component);
     MissingData missing = new MissingData(context, hosts);
     return stopped.stream()
         .map(
@@ -102,16 +120,44 @@ public record StoppedMembers(RunContext context, PlanContext hosts) {
                     missing.on(host).stream()
                         .filter(each -> each.declared().component().equals(name))
                         .toList(),
-                    diskErrors.stream().filter(each -> host.name().equals(each.host())).toList()))
+                    errors.stream().filter(each -> host.name().equals(each.host())).toList()))
         .toList();
+  }
+
+  UnreadableParts unreadable() {
+    return unreadable;
+  }
+
+  /** Checks whether the disk of a member keeps it from starting. */
+  public boolean isDamaged(String host, String component) {
+    return unreadable().on(host).contains(component)
+        || (context.runInputs().components().get(component) instanceof MemberComponent member
+            && of(member).stream()
+                .anyMatch(
+                    each ->
+                        each.member().host().equals(host)
+                            && !each.damage(DataDecisions.NONE).isEmpty()));
   }
 
   /** Returns the errors about the disks of its members, whether they run or not. */
   List<Finding> diskErrors(MemberComponent component) {
     return hasRun(component.schema().name())
-        ? new ComponentChecks(context)
-            .requirements(hosts, component).stream().filter(RepairScope::isDiskError).toList()
+        ? diskErrors.computeIfAbsent(
+            component,
+            key ->
+                new ComponentChecks(context)
+                    .requirements(hosts, component).stream()
+                        .filter(RepairScope::isDiskError)
+                        .toList())
         : List.of();
+  }
+
+  /** The only member has lost its own record with its system. */
+  private boolean isRecorded(String component) {
+    InstalledHosts installed = InstalledHosts.join(hosts.inventory(), hosts.facts());
+    return hosts.hostsWith(component).stream()
+        .flatMap(host -> installed.find(hosts.inventory(), host).stream())
+        .anyMatch(each -> each.roles().contains(component));
   }
 
   private boolean hasRun(String component) {
@@ -124,6 +170,7 @@ public record StoppedMembers(RunContext context, PlanContext hosts) {
 
   /**
    * Returns the commands that start every intact member of a component, those of a quorum first.
+   * Returns none if these would be no majority.
    */
   public List<AdviceStep> starts(BiPredicate<MemberComponent, String> isWantedOn) {
     List<AdviceStep> steps = new ArrayList<>();
@@ -134,6 +181,12 @@ public record StoppedMembers(RunContext context, PlanContext hosts) {
               .map(each -> each.member().host())
               .filter(host -> isWantedOn.test(component, host))
               .toList();
+      int down = of(component).size() - intact.size();
+      if (component.isQuorum()
+          && !intact.isEmpty()
+          && down > unreadable().spareMembers(component)) {
+        return List.of();
+      }
       if (!intact.isEmpty()) {
         steps.add(
             AdviceStep.run(

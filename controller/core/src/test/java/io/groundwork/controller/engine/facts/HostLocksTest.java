@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.engine.FakeSession;
-import io.groundwork.controller.engine.facts.GatherFacts.HostLocks;
 import io.groundwork.controller.session.SessionException.LockHeldException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -31,6 +31,7 @@ import io.groundwork.controller.component.kafka.migration.MigrationChecks;
 import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
 import io.groundwork.controller.component.kafka.partitions.AwayBrokers;
 import io.groundwork.controller.component.kafka.partitions.ConsumerLag;
+import io.groundwork.controller.component.kafka.partitions.LogCleaners;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.PropertyClasses;
@@ -39,6 +40,7 @@ import io.groundwork.controller.component.kafka.topics.RetentionChange;
 import io.groundwork.controller.component.kafka.topics.TopicChecks;
 import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.component.zookeeper.EncryptionScope;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
@@ -202,6 +204,14 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     return Brokers.of(planContext)
         .filter(brokers -> component.equals(Broker.NAME))
         .map(brokers -> FormerEnsemble.of(planContext).stop(brokers, nodeQueries, findings))
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
+    return Brokers.of(planContext)
+        .filter(brokers -> component.equals(Broker.NAME))
+        .map(brokers -> new LogCleaners(nodeQueries).check(brokers.brokerOn(host.name())))
         .orElse(List.of());
   }
 

@@ -4,7 +4,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.agent.query.Answer.Setting.Source;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.MemberLogin;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
@@ -20,7 +19,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
 import io.groundwork.controller.component.kafka.controller.ControllerProperties;
-import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.controller.component.kafka.partitions.StoredSettingCommand;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -43,7 +42,6 @@ import java.util.stream.Stream;
 final class ValuesInForce {
   private static final String CHECK = "values-in-force";
   private static final String SUBJECT = "the values in force";
-  private static final String ENCRYPTED = "SSL://";
   private static final int CONFIGS_MILLIS = 8000;
 
   private final PlanContext planContext;
@@ -251,23 +249,10 @@ final class ValuesInForce {
 
   /** Returns the advice with the command that removes a stored setting. */
   private static String removal(Member through, Setting setting) {
-    HostIdentity identity = new HostIdentity(through.component());
-    String certificate =
-        " --command-config <(printf '%s\\n' security.protocol=SSL ssl.keystore.type=PEM ssl.truststore.type=PEM"
-            + (" ssl.keystore.location=" + identity.keyPath())
-            + (" ssl.truststore.location=" + identity.authorityPath() + ")");
     return "To remove it, run as root on "
         + through.host().name()
-        + ": kafka-configs.sh "
-        + (through.isBroker() ? "--bootstrap-server " : "--bootstrap-controller ")
-        + MemberLogin.addresses(through.servers()).replace(ENCRYPTED, "")
-        + (MemberLogin.listener(through.servers()) == null ? "" : " --command-config YOUR_LOGIN")
-        + (through.servers().startsWith(ENCRYPTED) ? certificate : "")
-        + " --alter --entity-type brokers "
-        + (setting.source() == Source.CLUSTER
-            ? "--entity-default"
-            : "--entity-name " + through.id())
-        + " --delete-config "
-        + setting.name();
+        + ": "
+        + new StoredSettingCommand(through.component(), through.servers())
+            .delete(through.id(), setting);
   }
 }

@@ -105,6 +105,14 @@ record MemberData(List<String> directories, Map<String, List<String>> versions, 
         : directories.stream().filter(d -> !versions.containsKey(d)).toList();
   }
 
+  boolean hasLog() {
+    return names(logDirectory()).stream().anyMatch(name -> name.startsWith("log."));
+  }
+
+  String logDirectory() {
+    return directories.get(directories.size() - 1);
+  }
+
   /** Checks whether the member may ever have acknowledged a transaction. */
   boolean remembers() {
     return versions.values().stream().flatMap(List::stream).anyMatch(n -> !BLANK.contains(n));

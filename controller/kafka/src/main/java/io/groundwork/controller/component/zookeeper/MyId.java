@@ -42,22 +42,13 @@ record MyId(
   }
 
   /**
-   * Returns the id to use; null if none is known, if the file is invalid, or if file and inventory
-   * contradict each other.
+   * Returns the id to use; null if none is known, or if file and inventory contradict each other.
    */
   @Nullable Integer id() {
-    if (file != null && onDisk == null) {
-      return null;
-    }
     if (configured != null && onDisk != null && !configured.equals(onDisk)) {
       return null;
     }
     return configured != null ? configured : onDisk;
-  }
-
-  /** Returns the file's content for display. */
-  String said() {
-    return file == null ? "nothing" : "'" + file.content().strip() + "'";
   }
 
   /** Returns the content to write. A valid file stays unchanged, including its white space. */

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -77,15 +78,8 @@ final class ZooKeeperPreflight {
           "no member id in the inventory or in " + id.path(),
           "a member's id must never change, so Groundwork does not generate one",
           "Set hosts." + host.name() + ".zookeeper.id.");
-    } else if (known == null && id.onDisk() == null) {
-      check.error(
-          id.path() + " contains " + id.said(),
-          "this is not a valid id",
-          "Check the content of "
-              + ZooKeeper.settings(host).dataDir()
-              + " on "
-              + host.name()
-              + ".");
+    } else if (id.file() != null && id.onDisk() == null) {
+      check.findings().add(FileDamage.ofIdentity(host.name(), ZooKeeper.UNIT, id.path()));
     } else if (known == null) {
       check.error(
           id.path() + " has id " + id.onDisk() + ", the inventory has " + id.configured(),

@@ -84,7 +84,10 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     boolean fresh =
         ZooKeeper.isNew(planContext)
             && ServiceStartRecord.of(planContext.facts(member.host()), ZooKeeper.UNIT) == null;
-    return fresh || !data(member).isBare() ? List.of() : List.of(new QuorumHasData(gone(), member));
+    boolean lacksLog = logs().areOnlyElsewhere(member);
+    return lacksLog || (!fresh && data(member).isBare())
+        ? List.of(new QuorumHasData(gone(), member, lacksLog))
+        : List.of();
   }
 
   @Override
@@ -97,6 +100,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       boolean awaitsDisk = MemberData.awaits(member.host(), planContext.facts(member.host()));
       Optional.ofNullable(awaitsDisk ? null : gone().of(member, data(member)))
           .or(() -> move(member).beforeStart(nodeQueries))
+          .or(() -> logs().lostEverywhere(member))
           .ifPresent(all::add);
     }
     for (String host : restarting) {
@@ -125,6 +129,10 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
             + " directory by hand, and start it with groundwork install.");
   }
 
+  private TransactionLogs logs() {
+    return new TransactionLogs(planContext, votingViews.ensemble());
+  }
+
   private MemberDataMove move(Member member) {
     return new MemberDataMove(member, RunningMember.of(planContext.facts(member.host())));
   }
@@ -146,8 +154,8 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
   }
 
   /**
-   * Passes when a member may start that had no data when facts were gathered. Checked right before
-   * its start.
+   * Passes when a member may start that had no data, or no log, when facts were gathered. Checked
+   * right before its start.
    *
    * <p>It may start if its data is there now (the disk was mounted meanwhile), if no member has
    * stored anything (a first installation), or if another member is the leader: a majority without
@@ -155,7 +163,8 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
    * Otherwise it might form a majority with members that are behind, and acknowledged transactions
    * would be lost.
    */
-  private record QuorumHasData(MemberDataMissing gone, Member member) implements ZooKeeperGate {
+  private record QuorumHasData(MemberDataMissing gone, Member member, boolean needsLog)
+      implements ZooKeeperGate {
 
     @Override
     public String name() {
@@ -179,7 +188,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       if (now == null) {
         return new Verdict.NotYet("the content of its data directories is unknown");
       }
-      if (!now.isBare()) {
+      if (!now.isBare() && (now.hasLog() || !needsLog)) {
         return new Verdict.Pass("its data is there");
       }
       Finding refused = gone.of(member, now);
@@ -188,18 +197,23 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       }
       List<Member> others =
           gone.ensemble().members().stream().filter(m -> m.id() != member.id()).toList();
-      if (others.stream().noneMatch(other -> remembers(other, nodeQueries))) {
+      if (!needsLog && others.stream().noneMatch(other -> remembers(other, nodeQueries))) {
         return new Verdict.Pass("no other member has any data");
       }
       for (Member other : others) {
         if (SrvrReply.of(other, nodeQueries).mode().equals("leader")) {
-          return new Verdict.Pass("it has no data, but " + other.name() + " leads without it");
+          return new Verdict.Pass(lack() + ", but " + other.name() + " leads without it");
         }
       }
       return new Verdict.NotYet(
-          "it has no data, but others do, and none of them leads: a majority that includes it"
+          lack()
+              + ", but others do, and none of them leads: a majority that includes it"
               + " may not"
               + " have all acknowledged data. Start the other members first, or restore its data");
+    }
+
+    private String lack() {
+      return needsLog ? "it has no transaction log" : "it has no data";
     }
 
     /**

@@ -224,7 +224,7 @@ class Kafka4EditTest {
     cluster
         .set("/components/kafka-controller/data_dir", "/data/old")
         .facts("node1")
-        .file("/data/old/meta.properties", "node.id=3000\n");
+        .file("/data/old/meta.properties", "version=1\nnode.id=3000\ncluster.id=AAA\n");
     RollingRestartPolicy policy = cluster.rollingRestartPolicy(CONTROLLER);
     List<String> host = List.of("node1");
     NodeQueries outdated =

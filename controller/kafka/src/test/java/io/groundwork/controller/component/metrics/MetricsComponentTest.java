@@ -43,7 +43,9 @@ class MetricsComponentTest {
     assertThat(jar.path() + "/" + jar.program())
         .isEqualTo("/opt/jmx-agent/abababababab/jmx_prometheus_javaagent.jar");
     assertThat(kafka4.file(config, component, "node1").content()).contains("ReplicaManager");
-    assertThat(kafka4.resource(Service.class, component, "node1").inputs()).contains(config);
+    assertThat(kafka4.resource(Service.class, component, "node1").inputs())
+        .as("the agent reloads its rules")
+        .doesNotContain(config);
     assertThat(kafka4.gates(component)).extracting(Gate::name).contains("metrics served");
   }
 

@@ -3,9 +3,12 @@ package io.groundwork.controller.component.nodeexporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +29,33 @@ class NodeExporterComponentTest {
   void theUnitRunsTheProgramAsItsOwnUser() {
     assertThat(unit())
         .contains("User=node-exporter\n")
-        .contains("ExecStart=/opt/node-exporter/1.12.0/node_exporter --web.listen-address=:9100\n")
+        .contains("ExecStart=/opt/node-exporter/1.12.0/node_exporter --web.listen-address=:9100 ")
         .doesNotContain("JAVA_HOME", "SuccessExitStatus");
+  }
+
+  @Test
+  void crashesAreCountedUnlessThatAloneWouldRestartTheService() {
+    assertThat(unit()).contains("--collector.systemd.enable-restarts-metrics");
+
+    String released =
+        ServiceUnit.ofProgram(
+                "node-exporter",
+                "Prometheus node_exporter",
+                "https://github.com/prometheus/node_exporter",
+                List.of("/opt/node-exporter/1.12.0/node_exporter", "--web.listen-address=:9100"),
+                List.of("CapabilityBoundingSet=", "ProtectSystem=full", "ProtectHome=read-only"),
+                List.of(
+                    cluster
+                        .planContext()
+                        .archive("/srv/node_exporter-1.12.0.linux-amd64.tar.gz")
+                        .digest()))
+            .unit()
+            .content();
+    cluster.facts("node1").file(ServiceStartRecord.path("node-exporter.service"), released);
+    assertThat(unit()).isEqualTo(released);
+
+    cluster.set("/components/node-exporter/port", "9101");
+    assertThat(unit()).contains("--collector.systemd.enable-restarts-metrics");
   }
 
   @Test

@@ -2,6 +2,11 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
@@ -264,5 +269,22 @@ class MemberDataMissingTest {
     List<Gate> gates = cluster.rollingRestartPolicy("zookeeper").startGates("node1");
     assertThat(gates).hasSize(1);
     return gates.get(0).check(nodeQueries);
+  }
+
+  @Test
+  void aMemberWithoutItsTransactionLogWaitsForALeader() {
+    startedBefore("node1", "node2", "node3");
+    DataDirectory data = new DataDirectory(DATA, DataDirectory.Kind.MEMBER, ZooKeeper.UNIT);
+    RecordedDirectory filled =
+        RecordedDirectory.awaited("zookeeper", data, new FileSystemId("/", "ext4", null));
+    cluster
+        .facts("node1")
+        .file(DataEvidence.RECORD, new DataRecord(List.of(filled)).text())
+        .directory(DATA + "/version-2", "currentEpoch", "snapshot.0");
+    directories.putAll(Map.of(DATA, "myid", DATA + "/version-2", "currentEpoch\nsnapshot.0"));
+
+    assertThat(checkStart().why()).contains("it has no transaction log");
+    modes.put("node2", "leader");
+    assertThat(checkStart()).isInstanceOf(Verdict.Pass.class);
   }
 }

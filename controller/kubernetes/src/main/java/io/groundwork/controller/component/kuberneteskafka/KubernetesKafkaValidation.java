@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
+import io.groundwork.controller.component.kafka.broker.BrokerHeap;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kubernetes.StatefulService.Storage;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Validates the settings of Kafka on Kubernetes, before any connection is made. */
 final class KubernetesKafkaValidation {
   private static final String NAME = KubernetesKafka.NAME;
-  private static final long LEAST_HEAP = 128L << 20;
   private static final Pattern CONNECT =
       Pattern.compile("[\\w.-]+:\\d{1,5}(,[\\w.-]+:\\d{1,5})*(/[\\w.-]+)*");
 
@@ -61,7 +61,7 @@ final class KubernetesKafkaValidation {
     settings.check(h -> officialImage(of(h)), "version");
     settings.check(h -> WorkloadRules.image(of(h).image()), "image");
     settings.check(h -> WorkloadRules.namespace(of(h).namespace()), "namespace");
-    settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
+    settings.check(h -> BrokerHeap.check(of(h).heap(), of(h).properties(), false), "heap");
     settings.check(
         h -> WorkloadRules.replicas(replicas, inventory.with(NAME).size(), NAME), "replicas");
     settings.check(h -> controllers(of(h), replicas), "controllers");

@@ -59,7 +59,7 @@ class WorkloadValidationTest {
           kafka-console/password | {a}b | the console gives the braces in this password a meaning
           kubernetes-kafka/image | Kafka latest | 'Kafka latest' is not a valid image
           kubernetes-kafka/namespace | My_Kafka | 'My_Kafka' is not a valid namespace
-          kubernetes-kafka/heap | 64m | heap 64m is too small
+          kubernetes-kafka/heap | 64m | heap 64m is too small for the log cleaner's buffer of 128m
           kubernetes-kafka/controllers | 2 | 2 of 3 brokers cannot be controllers
           kubernetes-kafka/controllers | 5 | 5 of 3 brokers cannot be controllers
           kubernetes-kafka/port | 9093 | port 9093 is used within the pods for another purpose

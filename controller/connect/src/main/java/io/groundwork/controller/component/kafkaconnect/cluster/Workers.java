@@ -37,7 +37,8 @@ public record Workers(
   }
 
   private static Optional<Workers> read(PlanContext planContext) {
-    if (planContext.hostsWith(Worker.NAME).isEmpty()) {
+    if (planContext.hostsWith(Worker.NAME).stream()
+        .allMatch(host -> planContext.isAway(host, Worker.NAME))) {
       return Optional.empty();
     }
     return Brokers.of(planContext).map(brokers -> read(planContext, brokers));

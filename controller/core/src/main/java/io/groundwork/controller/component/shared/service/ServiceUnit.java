@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.shared.service;
 
+import io.groundwork.agent.diagnosis.StartedFiles;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.HexDigest;
@@ -176,7 +177,8 @@ public record ServiceUnit(
 
   /** Returns the resource for the running service. */
   public Service service() {
-    return new Service(name(), all(), record(), MARKER + "=" + marker);
+    List<String> readOnce = all().stream().filter(path -> !StartedFiles.isReloaded(path)).toList();
+    return new Service(name(), readOnce, record(), MARKER + "=" + marker);
   }
 
   private String content() {

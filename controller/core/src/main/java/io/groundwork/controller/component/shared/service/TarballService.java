@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ public final class TarballService {
   private List<Resource> storage = List.of();
   private List<Resource> completion = List.of();
   private List<FormerMember> former = List.of();
+  private Predicate<String> isUnreadable = path -> false;
 
   /**
    * @param name of the component and its unit, and of its directories below /opt, /etc, /var/log
@@ -100,6 +102,7 @@ public final class TarballService {
   public TarballService takingOver(Facts facts) {
     product = ProgramDirectory.of(facts, product);
     former = facts.former();
+    isUnreadable = facts::isUnreadable;
     return this;
   }
 
@@ -150,7 +153,8 @@ public final class TarballService {
     List<Resource> resources = new ArrayList<>();
     String user = unit.user();
     List<String> owned = new ArrayList<>(dataDirectories);
-    owned.addAll(otherData);
+    // A repair goes on without the other service if that has a failed disk.
+    otherData.stream().filter(isUnreadable.negate()).forEach(owned::add);
     resources.add(new Group(user));
     // The user does not adopt the uid of data that a take-over gives to it.
     boolean reowns = former.stream().anyMatch(FormerMember::isPending);

@@ -36,10 +36,11 @@ import java.util.stream.Stream;
  * <p>Kafka does not check this: it starts, and creates every missing partition empty. If such a
  * broker is the only one in sync, the others follow it and truncate their replicas; if all were
  * down, it may be elected before them. So a stopped broker must have the partitions that it may
- * lead. With an empty directory, or during a restore, it must have all of its partitions, even
- * those that others could replicate to it: they would be copied onto whatever is below an unmounted
- * disk, or be overwritten by the restore. A serving broker hands its partitions over before it
- * restarts, so it only needs those that no other broker has in sync.
+ * lead, with all messages that it or another broker is known to have had. With an empty directory,
+ * or during a restore, it must have all of its partitions, even those that others could replicate
+ * to it: they would be copied onto whatever is below an unmounted disk, or be overwritten by the
+ * restore. A serving broker hands its partitions over before it restarts, so it only needs those
+ * that no other broker has in sync.
  *
  * <p>A broker without partitions in the cluster may start: it is new, or its first start failed. So
  * may a broker that got an additional log directory.
@@ -197,13 +198,21 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
         (!there.unmarked().isEmpty()
                 && (change.lacksData() || !change.added().containsAll(there.unmarked())))
             || (data().isGuardClosed() && !data().incomplete().isEmpty());
+    Set<String> outdated =
+        serves
+            ? Set.of()
+            : new ReplicaComparison(brokers, own(), data()).outdated(state, nodeQueries);
     Predicate<PartitionReplicas> mayLead =
         p ->
             p.inSync().contains(broker.id())
                 && (!change.dropped().isEmpty() || !isOnServingBroker(p.inSync(), state));
     return new Missing(
         counted.stream()
-            .filter(p -> !there.holds(p) || left.contains(p.toString()))
+            .filter(
+                p ->
+                    !there.holds(p)
+                        || left.contains(p.toString())
+                        || outdated.contains(p.toString()))
             .filter(p -> needsAll || mayLead.test(p))
             .toList(),
         there.unmarked());
@@ -231,7 +240,9 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
         (lack.bare().isEmpty()
                 ? ""
                 : "no meta.properties in " + String.join(", ", lack.bare()) + ", and ")
-            + "the log directories lack partitions of broker "
+            + "the log directories lack "
+            + (lack.bare().isEmpty() ? "all or part of the " : "")
+            + "partitions of broker "
             + broker.id()
             + ": "
             + LogDirectoryChange.some(missing),
@@ -245,7 +256,7 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
     if (!topics.isEmpty()) {
       return "no other broker has all data of "
           + LogDirectoryChange.some(topics)
-          + ": this broker would start with empty partitions, and the other replicas would be"
+          + ": this broker would start without it, and the other replicas would be"
           + " truncated to match";
     }
     return missing.stream().anyMatch(p -> p.inSync().contains(broker.id()))
@@ -263,7 +274,7 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
     }
     rebuild.add(AdviceStep.run("rebuild", "--host", host));
     String directory =
-        Stream.of(lack.bare(), data().incomplete().keySet(), broker.settings().logDirs())
+        Stream.of(lack.bare(), data().lacking().keySet(), broker.settings().logDirs())
             .flatMap(Collection::stream)
             .findFirst()
             .orElseThrow();

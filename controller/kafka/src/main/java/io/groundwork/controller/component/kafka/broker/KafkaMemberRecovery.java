@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -173,6 +174,11 @@ public record KafkaMemberRecovery(Host host, Brokers others) implements MemberRe
   @Override
   public List<DataLoss> dataLosses(Facts facts, NodeQueries nodeQueries) {
     return new RebuildLosses(others, ownIds(), host, facts).find(nodeQueries);
+  }
+
+  @Override
+  public List<SoleCopy> soleCopies(List<Part> parts, Facts facts, NodeQueries nodeQueries) {
+    return new SoleReplicas(this).among(parts, nodeQueries);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -25,10 +26,13 @@ import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Checks Kafka's plan against the facts of the machines. */
 public final class KafkaPreflight {
@@ -40,7 +44,7 @@ public final class KafkaPreflight {
 
   public static void check(PlanContext planContext, Findings findings) {
     Map<Integer, String> ids = new HashMap<>();
-    ClusterIds clusters = new ClusterIds();
+    ClusterIds clusters = new ClusterIds(planContext);
     MigrationState state = MigrationState.of(planContext);
     for (Host host : planContext.inventory().with(Broker.NAME)) {
       Facts facts = planContext.facts().get(host.name());
@@ -138,14 +142,11 @@ public final class KafkaPreflight {
           "no broker id in the inventory or in " + String.join(", ", BrokerId.paths(host)),
           "a broker's id must never change, so Groundwork does not generate one",
           "Set hosts." + host.name() + ".kafka.id.");
-    } else if (known == null && id.onDisk().containsValue("")) {
-      check.error(
-          said(id),
-          "the file is damaged; Groundwork never overwrites it",
-          "Check the file on "
-              + host.name()
-              + ". If the data there is not needed, empty the directory by hand. Otherwise set"
-              + " kafka.log_dirs to another directory.");
+    } else if (id.onDisk().containsValue("")) {
+      id.onDisk().entrySet().stream()
+          .filter(each -> each.getValue().isEmpty())
+          .map(each -> FileDamage.ofIdentity(host.name(), Broker.UNIT, each.getKey()))
+          .forEach(check.findings()::add);
     } else if (known == null) {
       check.error(
           said(id),
@@ -192,10 +193,7 @@ public final class KafkaPreflight {
   private static String said(BrokerId id) {
     StringBuilder said = new StringBuilder();
     id.onDisk()
-        .forEach(
-            (path, seen) ->
-                said.append(path)
-                    .append(seen.isEmpty() ? " has no broker id, " : " has id " + seen + ", "));
+        .forEach((path, seen) -> said.append(path).append(" has id ").append(seen).append(", "));
     return said + "the inventory has " + (id.configured() == null ? "none" : id.configured());
   }
 
@@ -205,34 +203,53 @@ public final class KafkaPreflight {
    */
   private static final class ClusterIds {
     private static final String KEY = "cluster.id=";
-    private @Nullable String first;
-    private String firstHost = "";
+    private final Map<String, List<String>> hostsById = new LinkedHashMap<>();
 
+    ClusterIds(PlanContext planContext) {
+      for (Host host : planContext.hostsWith(Broker.NAME)) {
+        ids(host, planContext.facts(host))
+            .values()
+            .forEach(
+                id -> hostsById.computeIfAbsent(id, key -> new ArrayList<>()).add(host.name()));
+      }
+    }
+
+    /**
+     * The id of most directories counts, so that an old directory does not put the blame on others.
+     */
     void check(HostCheck check, Host host, Facts facts) {
-      for (String path : BrokerId.paths(host)) {
-        FileFact file = facts.files().get(path);
-        String id = file == null ? "" : read(file.content());
-        if (id.isEmpty()) {
-          continue;
-        }
-        if (first == null) {
-          first = id;
-          firstHost = host.name();
-        } else if (!first.equals(id)) {
+      for (Map.Entry<String, String> file : ids(host, facts).entrySet()) {
+        var usual =
+            Collections.max(
+                hostsById.entrySet(), Comparator.comparingInt(each -> each.getValue().size()));
+        if (!usual.getKey().equals(file.getValue())) {
           check.error(
-              path
+              file.getKey()
                   + " belongs to cluster "
-                  + id
+                  + file.getValue()
                   + ", the data on "
-                  + firstHost
+                  + usual.getValue().get(0)
                   + " to cluster "
-                  + first,
+                  + usual.getKey(),
               "a broker cannot join a Kafka cluster with data of another cluster",
               "Check that the disks and the addresses in the inventory are right. Groundwork never"
                   + " deletes data: move unwanted data away by hand.");
           return;
         }
       }
+    }
+
+    private static Map<String, String> ids(Host host, Facts facts) {
+      Map<String, String> ids = new LinkedHashMap<>();
+      for (String path : BrokerId.paths(host)) {
+        FileFact file = facts.files().get(path);
+        String id =
+            file == null || MetaProperties.isDamaged(facts, path) ? "" : read(file.content());
+        if (!id.isEmpty()) {
+          ids.put(path, id);
+        }
+      }
+      return ids;
     }
 
     private static String read(String content) {

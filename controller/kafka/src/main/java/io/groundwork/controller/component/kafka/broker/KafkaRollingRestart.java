@@ -17,6 +17,7 @@ import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.logins.ProviderAnswers;
+import io.groundwork.controller.component.kafka.partitions.AwayBrokers;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
@@ -136,6 +137,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   @Override
   public List<Gate> startGates(String host) {
     List<Gate> gates = new ArrayList<>(data(host, false));
+    gates.addAll(new AwayBrokers(planContext, brokers).startGates(host));
     Broker broker = brokers.brokerOn(host);
     if (brokers.stage().hasControllers() && isBare(broker) && !broker.settings().combined()) {
       Controllers.of(planContext)

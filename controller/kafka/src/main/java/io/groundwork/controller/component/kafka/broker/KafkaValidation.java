@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the Kafka settings of an inventory, before any connection is made. */
 public final class KafkaValidation {
-  private static final long LEAST_HEAP = 128L << 20;
   private static final Pattern CHROOT = Pattern.compile("/|(/[A-Za-z0-9._-]+)+");
 
   private KafkaValidation() {}
@@ -41,7 +40,8 @@ public final class KafkaValidation {
     settings.check(h -> version(of(h)), "version");
     settings.check(KafkaValidation::security, "version");
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
-    settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
+    settings.check(
+        h -> BrokerHeap.check(of(h).heap(), of(h).properties(), of(h).adopted()), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
     ListenerValidation.check(inventory, settings);
     AdvertisedNames.validate(inventory, problems);

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.DirectoryContent;
+import io.groundwork.agent.damage.DamagedFileSearch;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.node.DirectoryState;
@@ -38,7 +39,11 @@ public final class LogDirectoryCheck {
     if (directory == null || !directory.type().equals("directory")) {
       return;
     }
-    List<String> foreign = directory.entries().stream().filter(e -> !isKafkas(e)).sorted().toList();
+    List<String> foreign =
+        directory.entries().stream()
+            .filter(e -> !isKafkas(e) && !e.startsWith(DamagedFileSearch.SET_ASIDE))
+            .sorted()
+            .toList();
     if (foreign.contains("lost+found")) {
       check.error(
           path + " contains lost+found",

@@ -2,13 +2,16 @@ package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.partitions.LaggingReplicas;
 import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +33,11 @@ record OtherBrokersInSync(KafkaMemberRecovery recovery) implements MetadataGate 
   @Override
   public Duration timeout() {
     return Duration.ofSeconds(20);
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return new LaggingReplicas(brokers(), nodeQueries).causes(recovery.ownIds()::contains);
   }
 
   @Override

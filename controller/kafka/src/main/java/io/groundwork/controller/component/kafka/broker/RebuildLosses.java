@@ -56,11 +56,14 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
         return losses;
       }
       PartitionDirectories there = data.query(nodeQueries);
+      ReplicaComparison replicas = new ReplicaComparison(others, own, data);
+      Set<String> outdated = replicas.outdated(state, nodeQueries);
       List<PartitionReplicas> lost =
           state.partitions().stream()
-              .filter(each -> !there.holds(each))
+              .filter(each -> !there.holds(each) || outdated.contains(each.toString()))
               // One without any in-sync replica may never have had a leader, or a directory.
-              .filter(each -> each.inSync().isEmpty() ? !gone.isEmpty() : mayLead(each, state))
+              .filter(
+                  each -> each.inSync().isEmpty() ? !gone.isEmpty() : replicas.mayLead(each, state))
               .toList();
       if (!lost.isEmpty()) {
         losses.add(loss(lost, gone, state));
@@ -78,12 +81,6 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
               Set.of()));
     }
     return losses;
-  }
-
-  private boolean mayLead(PartitionReplicas partition, AssignedPartitions state) {
-    return partition.inSync().stream().anyMatch(own::contains)
-        && partition.inSync().stream()
-            .noneMatch(id -> !own.contains(id) && state.registeredBrokers().contains(id));
   }
 
   /**
@@ -109,15 +106,16 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
             + topics.examples(SHOWN)
             + (topics.isCut(SHOWN) ? " (" + topics.count() + " topics)" : "")
             + (gone.isEmpty()
-                ? ", and kafka.log_dirs lack " + LogDirectoryChange.some(lost)
+                ? ", and kafka.log_dirs lack all or part of " + LogDirectoryChange.some(lost)
                 : ", and there is no data in " + String.join(", ", gone));
     String why =
-        "the broker would start with empty partitions, and the messages that only it had would be lost permanently"
+        "the broker would start with empty or shorter partitions, and the messages that only it had would be lost permanently"
             + (down.isEmpty()
                 ? ""
                 : "; so would the replicas on the brokers "
                     + down
-                    + ", unless you bring these back first");
+                    + ", unless you bring these back first")
+            + olderReplicas(lost, state);
     if (topics.isCut(GIVEN_UP)) {
       return new DataLoss(
           host.name(),
@@ -139,5 +137,22 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
                 AdviceStep.again("--lose", String.join(",", topics.names())));
     return new DataLoss(
         Finding.error(host.name(), "rebuild-loss", seen, why, advice), topics.names());
+  }
+
+  /** Says what an accepted loss would keep. */
+  private String olderReplicas(List<PartitionReplicas> lost, AssignedPartitions state) {
+    List<PartitionReplicas> surviving =
+        lost.stream()
+            .filter(
+                each ->
+                    each.replicas().stream()
+                        .anyMatch(
+                            id -> !own.contains(id) && state.registeredBrokers().contains(id)))
+            .toList();
+    return surviving.isEmpty()
+        ? "; no running broker has an older replica"
+        : "; running brokers have older replicas of "
+            + LogDirectoryChange.some(surviving)
+            + ", which rebuild keeps";
   }
 }

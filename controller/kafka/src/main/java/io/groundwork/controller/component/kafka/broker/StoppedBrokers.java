@@ -80,8 +80,8 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
   static Optional<Finding> incomplete(BrokerData data) {
     String host = data.host().name();
     List<String> lose = new ArrayList<>(List.of("install"));
-    data.incomplete().keySet().forEach(each -> lose.addAll(List.of("--lose", host + ":" + each)));
-    return data.incomplete().keySet().stream()
+    data.lacking().keySet().forEach(each -> lose.addAll(List.of("--lose", host + ":" + each)));
+    return data.lacking().keySet().stream()
         .findFirst()
         .map(
             directory ->
@@ -89,7 +89,7 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
                     host,
                     RollingRestartPolicy.INCOMPLETE_CHECK,
                     "the log directories lack all or part of "
-                        + LogDirectoryChange.some(data.incompleteNames()),
+                        + LogDirectoryChange.some(data.lackingNames()),
                     "the broker would serve its partitions without these messages, and no broker with all its data can start first",
                     Advice.when(
                             Premise.DATA_ELSEWHERE,

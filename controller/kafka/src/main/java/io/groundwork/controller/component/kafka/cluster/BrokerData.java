@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.data.DataEvidence;
-import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.StoredReplicas;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
@@ -25,7 +24,7 @@ public record BrokerData(Host host, Facts facts) {
     INTACT,
     /** It was missing, has moved, or has got a new system; it agrees with its own checkpoints. */
     RESTORED,
-    /** It lacks something that its own checkpoints list, or a checkpoint. */
+    /** It lacks a checkpoint, something that one lists, or what it had at its last stop. */
     INCOMPLETE,
     /** A directory has no meta.properties. */
     BARE
@@ -40,7 +39,7 @@ public record BrokerData(Host host, Facts facts) {
     if (change.lacksData()) {
       return State.BARE;
     }
-    if (!incomplete().isEmpty()) {
+    if (!lacking().isEmpty()) {
       return State.INCOMPLETE;
     }
     return isGuardClosed() || change.process().launch() == null ? State.RESTORED : State.INTACT;
@@ -64,15 +63,12 @@ public record BrokerData(Host host, Facts facts) {
         lacking.put(directory, new ArrayList<>(stored.content().lines().toList()));
       }
     }
-    DataRecord record = HostData.of(facts).record();
+    HostData recorded = HostData.of(facts);
     lacking.forEach(
         (directory, names) -> {
           names.removeAll(moved);
           // Kafka creates the checkpoint at its first start with a directory.
-          if (record
-              .entry(directory)
-              .filter(each -> each.isInUse() && !each.awaitsFiles())
-              .isEmpty()) {
+          if (!recorded.hasBeenFilled(directory)) {
             names.remove(StoredReplicas.CHECKPOINT);
           }
         });
@@ -80,17 +76,34 @@ public record BrokerData(Host host, Facts facts) {
     return lacking;
   }
 
-  public Set<String> incompleteNames() {
-    return incomplete().values().stream()
+  /** Adds the partitions that are shorter than at the broker's last stop, as in an old backup. */
+  public Map<String, List<String>> lacking() {
+    Map<String, List<String>> lacking = incomplete();
+    if (RunningProcess.ofBroker(facts).isListening()) {
+      return lacking;
+    }
+    for (String directory : Broker.settings(host).logDirs()) {
+      FileFact outdated = facts.files().get(DataEvidence.outdated(directory));
+      if (outdated != null && !outdated.content().isEmpty()) {
+        lacking
+            .computeIfAbsent(directory, key -> new ArrayList<>())
+            .addAll(outdated.content().lines().toList());
+      }
+    }
+    return lacking;
+  }
+
+  public Set<String> lackingNames() {
+    return lacking().values().stream()
         .flatMap(List::stream)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Reads the log directories now. A partition that is cut short counts as absent. */
+  /** Reads the log directories now. A partition that is cut short or outdated counts as absent. */
   public PartitionDirectories query(NodeQueries nodeQueries) throws UnreadableException {
     PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
     Set<String> whole = new HashSet<>(there.names());
-    whole.removeAll(incompleteNames());
+    whole.removeAll(lackingNames());
     return new PartitionDirectories(there.unmarked(), whole);
   }
 }

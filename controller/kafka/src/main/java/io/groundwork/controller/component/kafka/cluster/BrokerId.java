@@ -26,7 +26,8 @@ public record BrokerId(@Nullable Integer configured, Map<String, String> onDisk)
     for (String path : paths(host)) {
       FileFact file = facts.files().get(path);
       if (file != null) {
-        found.put(path, MetaProperties.parse(file.content()).nodeId());
+        boolean isDamaged = MetaProperties.isDamaged(facts, path);
+        found.put(path, isDamaged ? "" : MetaProperties.parse(file.content()).nodeId());
       }
     }
     return new BrokerId(
@@ -54,6 +55,7 @@ public record BrokerId(@Nullable Integer configured, Map<String, String> onDisk)
   /** Returns the id to use; null if none is known, or if the sources contradict each other. */
   public @Nullable Integer id() {
     Set<String> said = new HashSet<>(onDisk.values());
+    said.remove("");
     if (configured != null) {
       said.add(String.valueOf(configured));
     }

@@ -134,6 +134,20 @@ public record Brokers(
     return metadataStore.isServing(this, planContext);
   }
 
+  /** Checks whether most separate controllers or ZooKeeper members are down, by the facts. */
+  public boolean lacksQuorum(PlanContext planContext) {
+    String quorum = metadataStore.needsBroker() ? Controllers.NAME : ZooKeeper.NAME;
+    int members = planContext.inventory().with(quorum).size();
+    long running =
+        planContext.hostsWith(quorum).stream()
+            .filter(
+                host ->
+                    planContext.facts(host).listeners().stream()
+                        .anyMatch(each -> each.unit().equals(quorum + ".service")))
+            .count();
+    return members > 0 && running <= members / 2;
+  }
+
   /** Checks whether the cluster has not stored anything yet: a first installation. */
   public boolean isNew(PlanContext planContext) {
     return metadataStore.isNew(this, planContext);

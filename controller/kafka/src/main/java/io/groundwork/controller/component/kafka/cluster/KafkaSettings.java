@@ -36,7 +36,11 @@ public record KafkaSettings(
     @Setting(doc = "SHA-256 of the tarball, in hex.") @Nullable String sha256,
     @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
     @Setting(doc = "Java heap size, with the unit k, m or g.", value = "1g")
-        @OnChange(value = RESTART, of = "kafka", note = "Refused if the machine cannot hold it.")
+        @OnChange(
+            value = RESTART,
+            of = "kafka",
+            note =
+                "Refused if the machine cannot hold it, or if it is no larger than log.cleaner.dedupe.buffer.size (128 MiB).")
         Heap heap,
     @Setting(doc = "Additional JVM options, for example [-Xss1m].", value = "[]")
         @OnChange(

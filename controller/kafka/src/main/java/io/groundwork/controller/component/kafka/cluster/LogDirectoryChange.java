@@ -54,6 +54,7 @@ public record LogDirectoryChange(Host host, List<String> wanted, RunningProcess 
     List<String> paths = new ArrayList<>();
     settings.logDirs().forEach(directory -> paths.add(directory + "/" + METADATA));
     settings.logDirs().forEach(directory -> paths.add(DataEvidence.replicas(directory)));
+    settings.logDirs().forEach(directory -> paths.add(DataEvidence.outdated(directory)));
     String own = settings.properties().get(RunningProcess.METADATA_DIR);
     if (own != null && SettingRules.directory(own) == null) {
       paths.add(own + MetaProperties.FILE);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.damage.KafkaTexts;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import java.util.HashMap;
@@ -17,10 +18,16 @@ import org.jspecify.annotations.Nullable;
 public record MetaProperties(String clusterId, String nodeId, String directoryId, boolean isKraft) {
   public static final String FILE = "/meta.properties";
 
-  /** Reads the file of a data directory from the facts; null if the directory has none. */
+  /** Reads the file of a data directory from the facts; null if it has none, or a damaged one. */
   public static @Nullable MetaProperties of(Facts facts, String directory) {
     FileFact file = facts.files().get(directory + FILE);
-    return file == null ? null : parse(file.content());
+    return file == null || isDamaged(facts, directory + FILE) ? null : parse(file.content());
+  }
+
+  /** Checks whether the file exists, but is empty, cut short or malformed. */
+  public static boolean isDamaged(Facts facts, String path) {
+    FileFact file = facts.files().get(path);
+    return file != null && !KafkaTexts.isMetaProperties(file.content());
   }
 
   public static MetaProperties parse(String content) {

@@ -44,6 +44,22 @@ public final class MetadataDirectory {
     return planned(withDataDir(settings), List.of(settings.dataDir()), facts);
   }
 
+  /** Returns those to format. A copy of the metadata that has lost its id gets a new one. */
+  public static List<String> formatted(KafkaSettings settings, Facts facts) {
+    List<String> planned = planned(settings, facts);
+    return withLogDirs(settings).stream()
+        .filter(path -> planned.contains(path) || lacksId(settings, path, facts.files().get(path)))
+        .toList();
+  }
+
+  private static boolean lacksId(
+      KafkaSettings settings, String path, @Nullable FileFact directory) {
+    return holdsOnlyACopy(settings, path)
+        && directory != null
+        && directory.type().equals("directory")
+        && !directory.entries().contains("meta.properties");
+  }
+
   private static List<String> planned(List<String> all, List<String> always, Facts facts) {
     return all.stream()
         .filter(path -> always.contains(path) || isBlank(facts.files().get(path)))

@@ -5,8 +5,10 @@ import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.inventory.ResultCache;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,12 @@ public record RunningProcess(
 
   private static final String ROLES = "process.roles";
 
+  /** The files of each member depend on all others, so a plan asks thousands of times. */
+  private static final IdentityHashMap<Facts, ResultCache> READ = new IdentityHashMap<>();
+
+  /** More than a cluster has members. The console reads new facts for days. */
+  private static final int KEPT_FACTS = 256;
+
   /** The beginnings of the lines that are read. None of them holds a secret. */
   private static final List<String> LINES =
       List.of(
@@ -58,6 +66,7 @@ public record RunningProcess(
           "zookeeper.connect=",
           "log.retention.",
           "log.cleanup.policy",
+          "log.cleaner.",
           AUTHORIZER + "=",
           ROLES,
           MIGRATION,
@@ -75,6 +84,17 @@ public record RunningProcess(
   }
 
   private static RunningProcess of(Facts facts, String unit, String file) {
+    ResultCache results;
+    synchronized (READ) {
+      if (READ.size() > KEPT_FACTS) {
+        READ.clear();
+      }
+      results = READ.computeIfAbsent(facts, key -> new ResultCache());
+    }
+    return results.once(unit, () -> read(facts, unit, file));
+  }
+
+  private static RunningProcess read(Facts facts, String unit, String file) {
     FormerMember former = facts.pendingTakeover(unit);
     Version version = former == null ? null : ServiceStartRecord.parseVersion(former.version());
     if (former != null && version != null) {

@@ -1,6 +1,8 @@
 package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.DamagedFiles.Content;
+import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -76,6 +78,22 @@ public record CombinedRecovery(MemberRecovery broker, Host host, @Nullable Contr
       new FixedVoters(host).lostVote(facts).ifPresent(losses::add);
     }
     return losses;
+  }
+
+  @Override
+  public List<SoleCopy> soleCopies(List<Part> parts, Facts facts, NodeQueries nodeQueries) {
+    List<SoleCopy> sole = new ArrayList<>(broker.soleCopies(parts, facts, nodeQueries));
+    if (others == null || !others.isStatic()) {
+      String why = "its vote belongs to its metadata, and only Kafka's own tools give it a new one";
+      boolean losesVote = new FixedVoters(host).lostVote(facts).isPresent();
+      parts.stream()
+          .filter(
+              part ->
+                  part.content() == Content.METADATA
+                      || (losesVote && part.content() == Content.IDENTITY))
+          .forEach(part -> sole.add(new SoleCopy(part, why, null)));
+    }
+    return sole;
   }
 
   @Override

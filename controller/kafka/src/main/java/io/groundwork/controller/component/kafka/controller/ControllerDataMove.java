@@ -1,6 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
-import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -13,6 +13,7 @@ import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,8 @@ import java.util.Optional;
  * ControllerRollingRestart}.
  */
 record ControllerDataMove(Controller controller) {
+  private static final int LIST_MILLIS = 15_000;
+
   /** Checks whether the controller has the metadata in another directory than the inventory's. */
   boolean isPending() {
     String former = controller.process().metadataDirectory();
@@ -45,26 +48,38 @@ record ControllerDataMove(Controller controller) {
     return canCopy ? Optional.empty() : whileRunning();
   }
 
-  /** Refuses a controller whose restore has brought its identity back, but not the metadata. */
-  Optional<Finding> unfinishedRestore() {
-    Facts facts = controller.process().facts();
-    Facts.FileFact directory = facts.files().get(wanted());
-    if (directory == null
-        || directory.entries().contains(RunningProcess.METADATA_LOG)
-        || !HostData.of(facts).isGuardClosed(Controllers.UNIT)) {
+  /** Refuses a controller that has its identity, but not the newest segment of its log. */
+  Optional<Finding> lostLog(NodeQueries nodeQueries) {
+    HostData data = HostData.of(controller.process().facts());
+    if (!data.hasBeenFilled(wanted()) && !data.isGuardClosed(Controllers.UNIT)) {
+      return Optional.empty();
+    }
+    String log = wanted() + "/" + RunningProcess.METADATA_LOG;
+    if (!nodeQueries
+        .ask(controller.name(), new NodeQuery.Names(List.of(log), LIST_MILLIS))
+        .matches(found -> lacksNewestSegment(found.names(log)))) {
       return Optional.empty();
     }
     String host = controller.name();
     return Optional.of(
         RollingRestartPolicy.missingData(
             host,
-            wanted() + " lacks " + RunningProcess.METADATA_LOG,
-            "the controller would vote without knowing the topics",
+            log + " lacks the newest segment of the metadata",
+            "the controller would vote without knowing all topics",
             Advice.when(
                     Premise.DATA_ELSEWHERE,
                     HostTask.RESTORE_DATA.on(host, wanted()),
                     AdviceStep.again())
                 .or(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", host))));
+  }
+
+  /** An index shows that its segment has existed. */
+  private static boolean lacksNewestSegment(List<String> names) {
+    return names.stream()
+        .filter(name -> name.matches("[0-9]{20}\\.(log|index)"))
+        .max(Comparator.naturalOrder())
+        .filter(newest -> newest.endsWith(".log"))
+        .isEmpty();
   }
 
   /** Refuses the restart of a running controller with another directory. */

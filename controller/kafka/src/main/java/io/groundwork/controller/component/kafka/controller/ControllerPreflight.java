@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.controller;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -97,6 +98,12 @@ public final class ControllerPreflight {
     KafkaControllerSettings settings = Controllers.settings(host);
     MetaProperties disk = MetaProperties.of(facts, settings.dataDir());
     String place = settings.dataDir();
+    if (MetaProperties.isDamaged(facts, place + MetaProperties.FILE)) {
+      check
+          .findings()
+          .add(FileDamage.ofIdentity(host.name(), Controllers.UNIT, place + MetaProperties.FILE));
+      return;
+    }
     if (disk == null) {
       if (settings.id() == null) {
         check.error(

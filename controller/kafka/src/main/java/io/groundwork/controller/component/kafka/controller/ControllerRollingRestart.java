@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
@@ -111,7 +112,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
       // A disk that the run mounts explains missing data, but not data in the former directory.
       if (starting.contains(controller.name()) && (isThere || awaitsDisk(controller))) {
         move.beforeStart(nodeQueries)
-            .or(() -> isThere ? move.unfinishedRestore() : Optional.empty())
+            .or(() -> isThere ? move.lostLog(nodeQueries) : Optional.empty())
             .ifPresent(findings::add);
       } else if (restarting.contains(controller.name()) && isThere) {
         move.beforeRestart(controllers.all().size()).ifPresent(findings::add);
@@ -191,25 +192,32 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   private Finding metadataLost(List<Controller> empty) {
     String names = empty.stream().map(Controller::name).collect(Collectors.joining(", "));
     boolean isAllLost = StorageFormat.clusterIds(planContext).isEmpty();
-    return RollingRestartPolicy.missingData(
-        empty.get(0).name(),
-        "no data on "
-            + empty.size()
-            + " of "
-            + controllers.all().size()
-            + " controllers ("
-            + names
-            + "), and no controller is active",
-        "the others are no majority; formatting the empty ones as new controllers would start the"
-            + " cluster without its topics",
-        "If their disks are not mounted, mount them. If the cluster has other controllers, add them"
-            + " to the inventory. If the data is lost, "
-            + (isAllLost
-                ? "start with an empty cluster: groundwork reset --delete-data "
-                    + planContext.inventory().cluster()
-                    + ", then groundwork install."
-                : "every broker still has a copy of the metadata: docs/runbooks/runbook-quorum.md"
-                    + " says how to restore it."));
+    Advice back =
+        empty.stream()
+            .map(each -> RollingRestartPolicy.dataBack(each.name(), each.settings().dataDir()))
+            .reduce(Advice::or)
+            .orElseThrow();
+    Finding finding =
+        RollingRestartPolicy.missingData(
+            empty.get(0).name(),
+            "no data on "
+                + empty.size()
+                + " of "
+                + controllers.all().size()
+                + " controllers ("
+                + names
+                + "), and no controller is active",
+            "the others are no majority; formatting the empty ones as new controllers would start the"
+                + " cluster without its topics",
+            "If their disks are not mounted, mount them. If the cluster has other controllers, add them"
+                + " to the inventory. If the data is lost, "
+                + (isAllLost
+                    ? "start with an empty cluster: groundwork reset --delete-data "
+                        + planContext.inventory().cluster()
+                        + ", then groundwork install."
+                    : "every broker still has a copy of the metadata: docs/runbooks/runbook-quorum.md"
+                        + " says how to restore it."));
+    return finding.withAdvice(back);
   }
 
   private static Finding dataLost(Controller controller) {

@@ -95,6 +95,7 @@ final class ByteBalancer {
         Partition partition = byName.get(stored.partition());
         if (partition != null
             && !stored.isArriving()
+            && PlannedMove.canChooseDirectory(stored.partition())
             && partition.brokers().contains(volume.broker())) {
           Replica replica = new Replica(index++, stored.bytes(), partition, volume);
           partition.replicas().add(replica);

@@ -35,9 +35,16 @@ import java.util.stream.Stream;
  * @param moves to the broker's other directories; only for {@link Way#MOVE}
  * @param replicas the number of replicas concerned
  * @param bytes their size
+ * @param unmovable further ones, whose names are too long for a move. The broker copies them from
+ *     other brokers after its restart
  */
 record DroppedDirectories(
-    Broker broker, Way way, List<PlannedMove> moves, int replicas, long bytes) {
+    Broker broker,
+    Way way,
+    List<PlannedMove> moves,
+    int replicas,
+    long bytes,
+    List<PartitionLayout> unmovable) {
 
   /** How the replicas get into the remaining directories. */
   enum Way {
@@ -73,7 +80,9 @@ record DroppedDirectories(
       if (disks.offline().isEmpty() && change.added().isEmpty()) {
         List<PlannedMove> moves = moves(broker, own, disks);
         long bytes = moves.stream().mapToLong(PlannedMove::bytes).sum();
-        return new DroppedDirectories(broker, Way.MOVE, moves, moves.size(), bytes);
+        List<PartitionLayout> unmovable =
+            lacking(broker, own.stream().filter(each -> !isMovable(each)).toList(), nodeQueries);
+        return new DroppedDirectories(broker, Way.MOVE, moves, moves.size(), bytes, unmovable);
       }
       if (disks.offline().isEmpty() && mayRestart && canRunWithBoth(broker)) {
         return missing(broker, Way.ADD_THEN_MOVE, own, nodeQueries);
@@ -103,11 +112,10 @@ record DroppedDirectories(
   private static DroppedDirectories missing(
       Broker broker, Way way, List<PartitionLayout> own, NodeQueries nodeQueries)
       throws UnreadableException, NoRoomException {
-    Set<String> there = PartitionDirectories.query(broker.host(), nodeQueries).names();
+    List<PartitionLayout> lacking = lacking(broker, own, nodeQueries);
     List<PartitionLayout> missing =
-        own.stream()
-            .filter(
-                p -> !there.contains(p.toString()) && (way != Way.COPY || p.target().size() > 1))
+        lacking.stream()
+            .filter(p -> way == Way.COPY ? p.target().size() > 1 : isMovable(p))
             .toList();
     long bytes = missing.stream().mapToLong(PartitionLayout::largestReplicaBytes).sum();
     List<String> wanted = broker.settings().logDirs();
@@ -118,7 +126,29 @@ record DroppedDirectories(
         throw noRoom(broker, bytes);
       }
     }
-    return new DroppedDirectories(broker, way, List.of(), missing.size(), bytes);
+    List<PartitionLayout> unmovable =
+        lacking.stream().filter(p -> way != Way.COPY && !isMovable(p)).toList();
+    return new DroppedDirectories(broker, way, List.of(), missing.size(), bytes, unmovable);
+  }
+
+  private static List<PartitionLayout> lacking(
+      Broker broker, List<PartitionLayout> partitions, NodeQueries nodeQueries)
+      throws UnreadableException {
+    Set<String> there =
+        partitions.isEmpty()
+            ? Set.of()
+            : PartitionDirectories.query(broker.host(), nodeQueries).names();
+    return partitions.stream().filter(each -> !there.contains(each.toString())).toList();
+  }
+
+  private static boolean isMovable(PartitionLayout partition) {
+    return PlannedMove.canChooseDirectory(partition.toString());
+  }
+
+  /** Says why a topic's replicas stay in their directory. */
+  static String tooLong(String topics) {
+    return "the name of %s is too long for a move between log directories (at most %d characters with the partition's number)"
+        .formatted(topics, PlannedMove.LONGEST_NAME);
   }
 
   /** Puts the largest replicas first into the directory that is least full. */
@@ -159,6 +189,8 @@ record DroppedDirectories(
       }
       moves.add(PlannedMove.within(each, Map.of(broker.id(), to.path())));
     }
+    // Those that cannot move have taken their room, too.
+    moves.removeIf(each -> each.directories().isEmpty());
     moves.sort(Comparator.comparingLong(PlannedMove::bytes));
     return moves;
   }
@@ -202,6 +234,13 @@ record DroppedDirectories(
     return "log_dirs no longer has "
         + String.join(", ", broker.logDirectories().dropped())
         + ": "
-        + how;
+        + how
+        + (unmovable.isEmpty()
+            ? ""
+            : "; "
+                + tooLong(
+                    Format.shortList(
+                        unmovable.stream().map(PartitionLayout::topic).distinct().toList()))
+                + ", so the broker copies that from other brokers after its restart");
   }
 }

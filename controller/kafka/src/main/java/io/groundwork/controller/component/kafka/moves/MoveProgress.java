@@ -6,6 +6,7 @@ import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -135,6 +136,10 @@ final class MoveProgress {
     return time < SHORTEST_WINDOW.toNanos() ? 0 : Math.round(change * 1e9 / time);
   }
 
+  private boolean isAdvancing() {
+    return nanos.getAsLong() - lastRecord < WINDOW.toNanos() / 2;
+  }
+
   private boolean isRecent() {
     return !readings.isEmpty() && nanos.getAsLong() - readings.getLast().nanos() < WINDOW.toNanos();
   }
@@ -205,6 +210,16 @@ final class MoveProgress {
     }
 
     @Override
+    public boolean isAdvancing() {
+      return progress.isAdvancing();
+    }
+
+    @Override
+    public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+      return gate.stallCauses(nodeQueries);
+    }
+
+    @Override
     public Verdict check(NodeQueries nodeQueries) {
       return progress.judge(gate.check(nodeQueries));
     }
@@ -220,6 +235,11 @@ final class MoveProgress {
     @Override
     public Duration timeout() {
       return UNLIMITED;
+    }
+
+    @Override
+    public boolean isAdvancing() {
+      return progress.isAdvancing();
     }
 
     @Override

@@ -61,7 +61,7 @@ final class PartitionMover {
   }
 
   /** Does the same for some topics; for all if none is named. */
-  private Answer.Layout layout(List<String> topics) {
+  Answer.Layout layout(List<String> topics) {
     List<Answer.Layout> seen = new ArrayList<>();
     context.requireOpen(List.of(reassignmentGates.locationGate(topics, seen::add)));
     return seen.get(seen.size() - 1);

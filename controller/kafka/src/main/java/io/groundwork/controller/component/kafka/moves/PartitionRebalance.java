@@ -118,12 +118,20 @@ public final class PartitionRebalance {
   public void drain(Set<Integer> stay) {
     Answer.Layout layout = awaitSettledLayout();
     refuseUnknownBrokers(layout);
-    boolean left = layout.partitions().stream().allMatch(p -> stay.containsAll(p.replicas()));
-    if (left) {
-
+    BrokerDrain drain = new BrokerDrain(context, reassignmentGates, stay, layout);
+    if (drain.held().isEmpty()) {
       moveReport.note("the leaving broker holds no partitions: nothing to move");
+    } else if (drain.away().isEmpty()) {
+      report(of(drain.movable(), stay));
     } else {
-      report(of(layout, stay));
+      String away = String.join(", ", drain.away());
+      moveReport.note(
+          "only the partitions of the leaving broker move; none of them stays on " + away);
+      try {
+        report(ReassignmentPlan.of(drain.movable(), reassignmentGates.racks(drain.targets())));
+      } catch (IllegalArgumentException e) {
+        throw drain.refuse("too few brokers serve without " + away, String.valueOf(e.getMessage()));
+      }
     }
   }
 

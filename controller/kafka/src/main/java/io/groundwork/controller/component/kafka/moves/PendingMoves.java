@@ -1,10 +1,12 @@
 package io.groundwork.controller.component.kafka.moves;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.moves.DiskSpace.NoRoomException;
@@ -14,6 +16,8 @@ import io.groundwork.controller.component.kafka.partitions.BrokerDisks;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
 import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
@@ -91,6 +95,7 @@ final class PendingMoves {
     } catch (NoRoomException e) {
       refusals.add(noRoom(e));
     }
+    dropped.forEach(this::checkUnmovable);
     checkOthers(running.getOrDefault(false, List.of()));
   }
 
@@ -121,6 +126,33 @@ final class PendingMoves {
         "the log directories have no room for " + e.getMessage(),
         "the disk would overflow, and the broker would stop using it",
         SpaceAvailable.ACTION);
+  }
+
+  /** A replica that cannot move must have another one to be copied from. */
+  private void checkUnmovable(DroppedDirectories change) {
+    int replicas = Math.min(3, brokers.all().size());
+    String host = change.broker().name();
+    String why = "no other broker has a replica from which it could be copied";
+    for (String topic :
+        change.unmovable().stream()
+            .filter(each -> each.target().size() == 1 && !counts.more().containsKey(each.topic()))
+            .map(PartitionLayout::topic)
+            .distinct()
+            .toList()) {
+      String seen = DroppedDirectories.tooLong(topic);
+      List<String> keys = List.of("components", Broker.NAME, "topics", topic, "replicas");
+      refusals.add(
+          replicas == 1
+              ? Finding.error(host, "kafka-move", seen, why, LogDirectoryChange.BY_HAND)
+              : Finding.error(
+                  host,
+                  "kafka-move",
+                  seen,
+                  why,
+                  Advice.of(
+                      new AdviceStep.EditInventory(keys, String.valueOf(replicas)),
+                      AdviceStep.again())));
+    }
   }
 
   private void checkOthers(List<PlannedMove> foreign) {
@@ -168,7 +200,9 @@ final class PendingMoves {
 
   /** Returns the brokers whose dropped directories hold replicas. */
   List<DroppedDirectories> dropped() {
-    return dropped.stream().filter(each -> each.replicas() > 0).toList();
+    return dropped.stream()
+        .filter(each -> each.replicas() > 0 || !each.unmovable().isEmpty())
+        .toList();
   }
 
   List<DroppedDirectories> dropped(Way way) {

@@ -33,6 +33,18 @@ record ReassignmentPlan(List<PartitionPlacement> before, List<PartitionPlacement
    */
   record PlannedMove(PartitionMove move, long bytes, Map<Integer, String> directories) {
 
+    /** A file name has at most 255 characters, and Kafka adds 40 to that of a moving replica. */
+    static final int LONGEST_NAME = 215;
+
+    PlannedMove {
+      directories = canChooseDirectory(move.toString()) ? directories : Map.of();
+    }
+
+    /** Checks whether Kafka puts a replica, such as orders-0, into a directory on request. */
+    static boolean canChooseDirectory(String partition) {
+      return partition.length() <= LONGEST_NAME;
+    }
+
     PlannedMove(PartitionMove move, long bytes) {
       this(move, bytes, Map.of());
     }

@@ -4,14 +4,18 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.TopicSettings;
+import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
+import io.groundwork.controller.component.kafka.cluster.MetadataGate;
+import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
@@ -20,12 +24,15 @@ import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Says what it costs that a repair goes on without some brokers. */
 public record AwayBrokers(PlanContext planContext, Brokers brokers) {
-  private static final String UNCLEAN = "unclean.leader.election.enable";
+  private static final String CHECK = "unclean-election";
+  private static final String RISK =
+      "unless it is brought back first, Kafka may elect an out-of-date replica, and delete the newest messages";
   private static final int SHOWN = 5;
 
   /** Checks whether only a broker that is counted separately can give a partition its leader. */
@@ -69,60 +76,125 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
    * belongs to a broker that is away, so a limit that excludes it accepts the loss.
    */
   public void checkStart(NodeQueries nodeQueries, Findings findings) {
-    List<Broker> starting =
-        brokers.reachable().stream().filter(each -> !each.process().isListening()).toList();
-    if (hosts().isEmpty()
-        || starting.isEmpty()
-        || !electsAnyReplica()
-        || !mayBeElected(starting, nodeQueries)) {
+    if (hosts().isEmpty() || starting().isEmpty()) {
       return;
     }
-    List<String> others = new ArrayList<>(planContext.facts().keySet());
-    others.removeAll(hosts());
-    String seen = "brokers would start without this one, and " + UNCLEAN + " is set";
-    String why =
-        "unless it is brought back first, Kafka may elect an out-of-date replica, and delete the newest messages";
-    boolean haveData = starting.stream().noneMatch(each -> each.logDirectories().lacksData());
-    for (String host : hosts()) {
-      Advice advice =
-          haveData
-              ? Advice.when(
-                  Premise.LOSS_ACCEPTED,
-                  AdviceStep.run("start", "--limit", String.join(",", others)))
-              : Advice.of(AdviceStep.run("start", "--limit", host), AdviceStep.again());
-      new HostCheck(findings, host, "unclean-election").error(seen, why, advice);
+    try {
+      String setting;
+      if (elections().areInInventory() && mayBeElected(nodeQueries)) {
+        setting = UncleanElections.SETTING + " is set";
+      } else {
+        Set<String> topics = elections().awaitQuorum() ? Set.of() : endangered(nodeQueries);
+        if (topics.isEmpty()) {
+          return;
+        }
+        setting = inForceFor(topics);
+      }
+      for (String host : hosts()) {
+        new HostCheck(findings, host, CHECK)
+            .error("brokers would start without this one, and " + setting, RISK, advice(host));
+      }
+    } catch (UnreadableException e) {
+      findings.add(LiveChecks.noAnswer(null, UncleanElections.SETTING + " of the topics", e.why()));
     }
   }
 
-  /** Checks for a partition of these brokers that only one that is away has in sync. */
-  private boolean mayBeElected(List<Broker> starting, NodeQueries nodeQueries) {
-    if (starting.size() == brokers.reachable().size()) {
-      return true;
-    }
-    List<Integer> ids = starting.stream().map(Broker::id).toList();
+  /** Returns the gate that asks what the review could not, because the quorum was down. */
+  public List<Gate> startGates(String host) {
+    return hosts().isEmpty() || elections().areInInventory() || !elections().awaitQuorum()
+        ? List.of()
+        : List.of(new NoUncleanElection(this, host));
+  }
+
+  private UncleanElections elections() {
+    return new UncleanElections(planContext, brokers);
+  }
+
+  private List<Broker> starting() {
+    return brokers.reachable().stream().filter(each -> !each.process().isListening()).toList();
+  }
+
+  private static String inForceFor(Set<String> topics) {
+    return UncleanElections.SETTING + " is in force for " + LogDirectoryChange.some(topics);
+  }
+
+  private Advice advice(String away) {
+    List<String> others = new ArrayList<>(planContext.facts().keySet());
+    others.removeAll(hosts());
+    return starting().stream().noneMatch(each -> each.logDirectories().lacksData())
+        ? Advice.when(
+            Premise.LOSS_ACCEPTED, AdviceStep.run("start", "--limit", String.join(",", others)))
+        : Advice.of(AdviceStep.run("start", "--limit", away), AdviceStep.again());
+  }
+
+  private boolean mayBeElected(NodeQueries nodeQueries) {
     try {
-      Answer.AssignedPartitions state =
-          PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeQueries);
-      return state.partitions().stream()
-          .map(Answer.PartitionReplicas::inSync)
-          .anyMatch(
-              inSync ->
-                  Collections.disjoint(inSync, state.registeredBrokers())
-                      && Collections.disjoint(inSync, ids));
+      return starting().size() == brokers.reachable().size()
+          || !waitingTopics(nodeQueries).isEmpty();
     } catch (UnreadableException e) {
       return true; // Without an answer, the risk cannot be ruled out.
     }
   }
 
-  /** Checks whether the inventory lets Kafka elect replicas that are not in sync. */
-  public boolean electsAnyReplica() {
-    return Stream.of(
-            brokers.all().stream().map(each -> each.settings().properties()),
-            Controllers.hosts(planContext.inventory()).stream()
-                .map(each -> Controllers.settings(each).properties()),
-            TopicSettings.of(planContext.inventory()).values().stream()
-                .map(TopicSettings::properties))
-        .flatMap(Function.identity())
-        .anyMatch(properties -> Boolean.parseBoolean(properties.get(UNCLEAN)));
+  /** Returns the topics whose newest messages the start may cost, by the values in force. */
+  private Set<String> endangered(NodeQueries nodeQueries) throws UnreadableException {
+    if (!brokers.metadataStore().needsBroker() || brokers.isServing(planContext)) {
+      return elections().inForce(waitingTopics(nodeQueries), nodeQueries);
+    }
+    // Only a running broker would know the in-sync replicas.
+    Set<String> topics = new TreeSet<>();
+    for (Broker each : starting()) {
+      PartitionDirectories.query(each.host(), nodeQueries).names().stream()
+          .filter(LogDirectoryChange::isPartition)
+          .forEach(name -> topics.add(name.substring(0, name.lastIndexOf('-'))));
+    }
+    return elections().inForce(topics, nodeQueries);
+  }
+
+  /** Returns the topics with a starting replica that only a broker that is away has in sync. */
+  private Set<String> waitingTopics(NodeQueries nodeQueries) throws UnreadableException {
+    List<Integer> ids = starting().stream().map(Broker::id).toList();
+    Answer.AssignedPartitions state =
+        PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeQueries);
+    return state.partitions().stream()
+        .filter(
+            each ->
+                Collections.disjoint(each.inSync(), state.registeredBrokers())
+                    && Collections.disjoint(each.inSync(), ids))
+        .map(Answer.PartitionReplicas::topic)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The quorum runs afterwards, so the review of the advised command decides. */
+  private record NoUncleanElection(AwayBrokers away, String host) implements MetadataGate {
+    @Override
+    public Brokers brokers() {
+      return away.brokers();
+    }
+
+    @Override
+    public String name() {
+      return "no unclean election";
+    }
+
+    @Override
+    public List<Suspect> suspects() {
+      return List.of();
+    }
+
+    @Override
+    public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
+      Set<String> topics = away.endangered(nodeQueries);
+      List<String> missing = away.hosts();
+      return topics.isEmpty()
+          ? new Verdict.Pass("no replica takes the place of one on " + String.join(", ", missing))
+          : Verdict.Never.advising(
+              inForceFor(topics)
+                  + ", and the broker on "
+                  + String.join(", ", missing)
+                  + " is away: "
+                  + RISK,
+              away.advice(missing.get(0)));
+    }
   }
 }

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -56,6 +57,11 @@ public record BrokersCanStop(Brokers brokers, Set<Integer> stopping) implements 
   @Override
   public boolean extendsOnProgress() {
     return true;
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return new LaggingReplicas(brokers(), nodeQueries).causes(stopping::contains);
   }
 
   @Override

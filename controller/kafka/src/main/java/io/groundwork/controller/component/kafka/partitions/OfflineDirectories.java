@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.LiveChecks;
@@ -18,6 +19,7 @@ import io.groundwork.controller.report.AdviceStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -60,13 +62,14 @@ public record OfflineDirectories(Brokers brokers) {
         findings.add(MissingAnswer.finding(broker.name(), SUBJECT, offline.failures().get(id)));
       }
       for (String directory : offline.byBroker().getOrDefault(id, List.of())) {
+        Optional<FileDamage> damage = damage(broker, directory, nodeQueries);
         new HostCheck(findings, broker.name(), CHECK)
             .error(
-                seen(broker, directory),
+                seen(broker, directory, damage),
                 "broker "
                     + id
                     + " stopped using it after an I/O error, and serves none of its partitions",
-                advice(broker, directory));
+                advice(broker, directory, damage));
       }
     }
   }
@@ -119,13 +122,10 @@ public record OfflineDirectories(Brokers brokers) {
       List<String> directories = offline.getOrDefault(id, List.of());
       if (!directories.isEmpty()) {
         Broker broker = brokers.withId(id);
-        return new Verdict.Never(
-            seen(broker, directories.get(0))
-                + "; "
-                + why
-                + ". "
-                + advice(broker, directories.get(0)).text(),
-            advice(broker, directories.get(0)));
+        String directory = directories.get(0);
+        Optional<FileDamage> damage = damage(broker, directory, nodeQueries);
+        return Verdict.Never.advising(
+            seen(broker, directory, damage) + "; " + why, advice(broker, directory, damage));
       }
     }
     return new Verdict.NotYet(why);
@@ -155,6 +155,20 @@ public record OfflineDirectories(Brokers brokers) {
     return ids.stream()
         .filter(id -> !offline.getOrDefault(id, List.of()).isEmpty())
         .collect(Collectors.toSet());
+  }
+
+  /** Kafka takes a file that it cannot parse for an I/O error. */
+  private static Optional<FileDamage> damage(
+      Broker broker, String directory, NodeQueries nodeQueries) {
+    return FileDamage.find(broker.name(), Broker.UNIT, List.of(directory), nodeQueries);
+  }
+
+  private static String seen(Broker broker, String directory, Optional<FileDamage> damage) {
+    return seen(broker, directory) + damage.map(each -> ", because " + each.seen()).orElse("");
+  }
+
+  private static Advice advice(Broker broker, String directory, Optional<FileDamage> damage) {
+    return damage.isPresent() ? FileDamage.repair(broker.name()) : advice(broker, directory);
   }
 
   private static String seen(Broker broker, String directory) {

@@ -24,6 +24,7 @@ import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,10 +104,17 @@ public final class PartitionMoveSteps {
   }
 
   /**
-   * Checks whether a move can complete, which is not so if its target includes the missing broker.
+   * Checks whether a move can complete, which is not so if its target includes an absent broker.
    */
   public boolean canEnd(PartitionMove move) {
-    return gone == null || !move.to().contains(gone.id());
+    return Collections.disjoint(move.to(), absentIds());
+  }
+
+  /** Returns the ids of the missing broker, and of those that the run goes on without. */
+  private List<Integer> absentIds() {
+    return Stream.concat(
+            brokers.unreachable().ids().stream(), Stream.ofNullable(gone).map(Broker::id))
+        .toList();
   }
 
   /** Returns the racks of these brokers, by id; one without a rack counts as a rack of its own. */
@@ -130,18 +138,18 @@ public final class PartitionMoveSteps {
 
   /**
    * Returns the gates that must pass before anything is moved: all brokers are registered, all
-   * partitions are in sync, and a missing broker is no longer registered.
+   * partitions are in sync, and a missing broker is no longer registered. Brokers that the run goes
+   * on without are ignored.
    */
   public List<Gate> healthGates() {
     List<Gate> gates = new ArrayList<>();
-    brokers.all().forEach(broker -> gates.add(new BrokerRegistered(brokers, broker)));
+    brokers.reachable().forEach(broker -> gates.add(new BrokerRegistered(brokers, broker)));
     gates.add(new OneController(brokers));
-    if (gone == null) {
-      gates.add(new PartitionsInSync(brokers));
-    } else {
+    if (gone != null) {
       gates.add(new BrokersDeregistered(brokers, Set.of(gone.id())));
-      gates.add(new PartitionsInSync(brokers, new BrokerSet(List.of(gone.id()), false)));
     }
+    boolean isRepair = !brokers.unreachable().ids().isEmpty();
+    gates.add(new PartitionsInSync(brokers, new BrokerSet(absentIds(), false), isRepair));
     return gates;
   }
 

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.partitions;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -46,6 +47,11 @@ public record PartitionsInSync(Brokers brokers, BrokerSet gone, boolean isRepair
   @Override
   public boolean extendsOnProgress() {
     return true;
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return new LaggingReplicas(brokers(), nodeQueries).causes(gone::contains);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -53,6 +54,11 @@ record PartitionsMoved(
   @Override
   public String name() {
     return stage.gate;
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return new LaggingReplicas(brokers, nodeQueries).ofMoves(moves);
   }
 
   @Override

@@ -267,7 +267,7 @@ public record StorageFormat(String clusterId, String firstControllers) {
     return storage(
         planContext,
         broker.host(),
-        MetadataDirectory.planned(kafka, planContext.facts(broker.host())),
+        MetadataDirectory.formatted(kafka, planContext.facts(broker.host())),
         config,
         options);
   }

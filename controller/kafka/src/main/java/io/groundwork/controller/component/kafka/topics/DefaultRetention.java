@@ -184,7 +184,8 @@ record DefaultRetention(
         policy(state, defaults.former(), first), policy(state, defaults.wanted(), first));
   }
 
-  private static RetentionPolicy policy(
+  /** Returns the policy of a topic with this default in the files of its broker. */
+  static RetentionPolicy policy(
       TopicState state, RetentionPolicy ofBrokers, Map<String, String> changed) {
     Map<String, String> values = new HashMap<>(ofBrokers.settings());
     values.keySet().removeAll(state.own().keySet());

@@ -47,6 +47,14 @@ public record FullBroker(Broker broker, List<String> directories) {
     return broker.name();
   }
 
+  int id() {
+    return broker.id();
+  }
+
+  boolean isRunning() {
+    return broker.process().isListening();
+  }
+
   /** Checks whether clients may depend on its other disks. */
   boolean servesFromOtherDisks() {
     return broker.process().isListening()

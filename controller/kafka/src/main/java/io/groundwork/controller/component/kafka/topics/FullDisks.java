@@ -1,48 +1,38 @@
 package io.groundwork.controller.component.kafka.topics;
 
-import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.DiskReserve;
-import io.groundwork.agent.resource.OpenIndexesDeleted;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.SegmentsDeleted;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.topics.RetentionPolicy;
-import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.component.Gate.StartupProgress;
-import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.HostData;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
-import io.groundwork.controller.component.kafka.cluster.BrokerStartupProgress;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
-import io.groundwork.controller.component.kafka.partitions.AwayBrokers;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Frees the full disks of brokers. Kafka deletes only minutes after a start, and a broker that
- * catches up fills a reserve in seconds. So expired segments are deleted while the broker is
- * stopped. Members start with the files that they have, and only if their data is intact.
+ * The brokers with full disks. Members start with the files that they have, and only if their data
+ * is intact.
  */
 public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List<FullBroker> full) {
   /** The policy of a topic that is deleted. */
@@ -77,14 +67,23 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
     return Format.shortList(full.stream().map(FullBroker::host).toList());
   }
 
-  /** Says what the restarts cost, for the question. */
-  public String restarts() {
-    return "The brokers on "
-        + names()
-        + " will restart, even if that interrupts other topics."
-        + (new AwayBrokers(hosts, brokers).electsAnyReplica()
-            ? " Unclean leader election is on, so a broker that starts before the others can cost any topic its newest messages."
-            : "");
+  /**
+   * Plans the restarts.
+   *
+   * @param policies what each broker is sure to lose before it starts
+   */
+  public FullBrokerRestarts restarts(
+      Function<FullBroker, Map<String, RetentionPolicy>> policies, Set<String> deletedTopics)
+      throws UnreadableException {
+    Set<Integer> returning = new HashSet<>();
+    for (FullBroker each : full) {
+      if (!each.expiredBytes(policies.apply(each), run.nodeQueries()).isEmpty()) {
+        returning.add(each.id());
+      }
+    }
+    ServedPartitions served = ServedPartitions.read(this, returning, deletedTopics);
+    served.warning().ifPresent(run::report);
+    return new FullBrokerRestarts(this, served);
   }
 
   /**
@@ -106,11 +105,11 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   }
 
   /** Returns the bytes that these policies would delete from all full disks, by topic. */
-  public Map<String, Long> expiredBytes(Map<String, RetentionPolicy> policies)
+  public Map<String, Long> expiredBytes(Function<FullBroker, Map<String, RetentionPolicy>> policies)
       throws UnreadableException {
     Map<String, Long> all = new TreeMap<>();
     for (FullBroker each : full) {
-      each.expiredBytes(policies, run.nodeQueries())
+      each.expiredBytes(policies.apply(each), run.nodeQueries())
           .forEach((topic, bytes) -> all.merge(topic, bytes, Long::sum));
     }
     return all;
@@ -121,7 +120,8 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
     return brokers.reachable().stream()
             .anyMatch(
                 each -> each.process().isListening() && FullBroker.of(each).directories().isEmpty())
-        && new TopicsMeasurable(brokers, List.copyOf(topics)).check(run.nodeQueries())
+        && new TopicsMeasurable(brokers, List.copyOf(topics), List.copyOf(topics))
+                .check(run.nodeQueries())
             instanceof Verdict.Pass;
   }
 
@@ -156,7 +156,8 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
             .filter(
                 host ->
                     run.changeableHosts().contains(host.name())
-                        && run.selectedComponents().contains(quorum))
+                        && run.selectedComponents().contains(quorum)
+                        && !hosts.isAway(host, quorum))
             .filter(
                 host ->
                     ServiceStartRecord.of(hosts.facts(host), unit) != null
@@ -179,66 +180,6 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
     apply(starts);
   }
 
-  /**
-   * Starts the full brokers on what {@link #startOthers} has released, until these topics answer.
-   */
-  void startOnReserve(Collection<String> topics) {
-    restart(full, Map.of());
-    run.requireOpen(List.of(new TopicsMeasurable(brokers, List.copyOf(topics))));
-  }
-
-  /** Deletes what these policies give up, starts the brokers, and restores their reserves. */
-  public void free(Map<String, RetentionPolicy> policies) throws UnreadableException {
-    Map<String, Resource> deletions = new TreeMap<>();
-    Map<String, List<Resource>> reserves = new TreeMap<>();
-    for (FullBroker each : full) {
-      if (!each.expiredBytes(policies, run.nodeQueries()).isEmpty()) {
-        deletions.put(
-            each.host(),
-            new SegmentsDeleted(Broker.UNIT, each.expired(policies, run.nodeQueries())));
-        reserves.put(each.host(), List.of(FullBroker.reserve(each.broker().host())));
-      }
-    }
-    List<FullBroker> freed =
-        full.stream().filter(each -> deletions.containsKey(each.host())).toList();
-    // The others may start by themselves on their reserve, and need sound indexes, too.
-    restart(freed.isEmpty() ? freed : full, deletions);
-    apply(reserves);
-    awaitAnswers(freed);
-  }
-
-  private void restart(List<FullBroker> some, Map<String, Resource> deletions) {
-    Map<String, List<Resource>> together = new TreeMap<>();
-    some.stream()
-        .filter(each -> !each.servesFromOtherDisks())
-        .forEach(each -> together.put(each.host(), restart(each, deletions.get(each.host()))));
-    apply(together);
-    for (FullBroker each : some) {
-      if (each.servesFromOtherDisks()) {
-        apply(Map.of(each.host(), restart(each, deletions.get(each.host()))));
-        awaitAnswers(List.of(each));
-      }
-    }
-  }
-
-  private static List<Resource> restart(FullBroker broker, @Nullable Resource between) {
-    List<Resource> steps =
-        new ArrayList<>(
-            List.of(
-                new Service.ServiceStopped(Broker.UNIT, true),
-                new OpenIndexesDeleted(broker.directories()),
-                new Service.ServiceRestarted(Broker.UNIT, 0)));
-    if (between != null) {
-      steps.add(1, between);
-    }
-    return steps;
-  }
-
-  private void awaitAnswers(List<FullBroker> some) {
-    run.requireOpen(
-        some.stream().<Gate>map(each -> new BrokerAnswers(brokers, each.broker())).toList());
-  }
-
   private RunControl.PlannedPhases plan(Map<String, List<Resource>> work) {
     return run.plan(hosts, List.of(new Phase(Broker.NAME, "Free space", work)));
   }
@@ -246,51 +187,6 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   void apply(Map<String, List<Resource>> work) {
     if (!work.isEmpty()) {
       plan(work).apply();
-    }
-  }
-
-  /**
-   * Passes when the broker itself answers. Its registration may be that of the process that failed.
-   */
-  private record BrokerAnswers(Brokers brokers, Broker broker) implements KafkaGate {
-    private static final int ANSWER_MILLIS = 5000;
-
-    @Override
-    public String name() {
-      return "broker answers";
-    }
-
-    @Override
-    public String host() {
-      return broker.name();
-    }
-
-    @Override
-    public List<Suspect> suspects() {
-      return List.of();
-    }
-
-    @Override
-    public Duration timeout() {
-      return Duration.ofMinutes(3);
-    }
-
-    @Override
-    public StartupProgress startupProgress() {
-      return new BrokerStartupProgress(broker);
-    }
-
-    @Override
-    public Verdict check(NodeQueries nodeQueries) {
-      return Verdict.of(
-          nodeQueries.ask(
-              brokers.queryHost(),
-              new KafkaQuery.OfflineDirectories(
-                  brokers.servers(), List.of(broker.id()), ANSWER_MILLIS)),
-          all ->
-              all.byBroker().containsKey(broker.id())
-                  ? new Verdict.Pass("broker " + broker.id())
-                  : new Verdict.NotYet("broker " + broker.id() + " does not answer"));
     }
   }
 }

@@ -117,6 +117,15 @@ public final class RetentionChange {
     return !byHost.isEmpty();
   }
 
+  /**
+   * Returns the lower default that the operator has written for a broker; empty if there is none.
+   */
+  Optional<RetentionPolicy> accepted(String host) {
+    return Optional.ofNullable(byHost.get(host))
+        .filter(LowerDefault::hasAcceptedPart)
+        .map(each -> each.unacceptedChange().former());
+  }
+
   /** Returns those of these topics that keep less with the lower default. */
   public Set<String> shortened(List<String> topics, NodeQueries nodeQueries) throws IOException {
     Set<String> shortened = new TreeSet<>();

@@ -3,9 +3,7 @@ package io.groundwork.controller.component.kafka.topics;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.topics.RetentionPolicy;
-import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.TopicReader;
-import io.groundwork.agent.topics.TopicWords;
 import io.groundwork.agent.topics.WantedTopic;
 import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.NodeQueries;
@@ -17,17 +15,10 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
-import io.groundwork.controller.report.Advice;
-import io.groundwork.controller.report.Advice.Premise;
-import io.groundwork.controller.report.AdviceStep;
-import io.groundwork.controller.report.AdviceStep.HostTask;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.RunAbortedException;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,65 +26,37 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Frees full disks by the retention of the inventory's topics. The cluster gets that retention
- * first, after the usual review of the topics, and only what is in force there deletes anything.
+ * Frees full disks by the retention of the inventory. A topic's own retention is stored in the
+ * cluster first, after the usual review. A lower default comes into force only with the restarts of
+ * the install, which need room; so it is applied here, to the topics that inherit it.
  */
 public record RetentionRelief(FullDisks disks) {
-  private static final String CHECK = "disk-full";
-  private static final List<Duration> SUGGESTED =
-      List.of(Duration.ofDays(3), Duration.ofDays(1), Duration.ofHours(1));
 
   /** Returns the work; empty, after a finding with advice, if the inventory frees nothing. */
   public Optional<Stage> stage() {
-    Map<String, RetentionPolicy> stated = new TreeMap<>();
-    List<ListedTopic> listed = ListedTopic.all(disks.hosts());
-    for (ListedTopic each : listed) {
-      stated.put(
-          each.name(),
-          RetentionPolicy.of(
-              new TopicState(List.of(), each.settings().configs(), Map.of(), List.of()), Map.of()));
-    }
     try {
-      Map<String, Long> bytes = disks.expiredBytes(stated);
+      Map<String, TopicState> stated = new TreeMap<>();
+      for (FullBroker each : disks.full()) {
+        if (lowerDefault(each).isPresent()) {
+          each.topics(nodeQueries()).forEach(topic -> stated.put(topic, withSettings(Map.of())));
+        }
+      }
+      listed().forEach(each -> stated.put(each.name(), withSettings(each.settings().configs())));
+      Map<String, Long> bytes = disks.expiredBytes(broker -> policies(broker, stated));
       if (bytes.isEmpty()) {
-        suggest();
+        new FullDiskAdvice(disks).suggest();
         return Optional.empty();
       }
-      List<ListedTopic> topics =
-          listed.stream().filter(each -> bytes.containsKey(each.name())).toList();
-      boolean areServed = disks.areServed(bytes.keySet());
-      if (!areServed) {
-        requireOneAttempt(topics);
-      }
-      String amounts =
-          Format.shortList(
-              bytes.entrySet().stream()
-                  .map(each -> each.getKey() + " (" + Format.bytes(each.getValue()) + ")")
-                  .toList());
-      return Optional.of(
-          Stage.live(
-                  Stage.Timing.PREPARATION,
-                  "the brokers on "
-                      + disks.names()
-                      + " restart, and their full disks lose what is beyond the retention of "
-                      + amounts,
-                  disks.full().stream().map(FullBroker::host).collect(Collectors.toSet()),
-                  () -> free(topics, areServed))
-              .irreversible(
-                  disks.restarts()
-                      + " The messages beyond the retention of "
-                      + amounts
-                      + " will be deleted for good."));
+      return Optional.of(stage(stated, bytes));
     } catch (UnreadableException e) {
       disks
           .run()
           .report(
               Finding.warning(
                   null,
-                  CHECK,
+                  FullDiskAdvice.CHECK,
                   "it is unknown what would free the disks of " + disks.names(),
                   e.why(),
                   "Check these disks, then run the command again."));
@@ -101,99 +64,153 @@ public record RetentionRelief(FullDisks disks) {
     }
   }
 
-  /** Refuses to start the cluster without a reserve, or to spend it on a change that is refused. */
-  private void requireOneAttempt(List<ListedTopic> topics) {
-    ListedTopic first = topics.get(0);
-    FullBroker broker = disks.full().get(0);
-    if (disks.releases().isEmpty()) {
-      disks
-          .run()
-          .stopAtError(
-              List.of(
-                  Finding.error(
-                      broker.host(),
-                      CHECK,
-                      "the full disks of " + disks.names() + " have no reserve",
-                      "a retention can be changed only while the topic's brokers run",
-                      removal(first.name())
-                          .or(
-                              Premise.ALWAYS,
-                              HostTask.ENLARGE_DISK.on(broker.host(), broker.directories().get(0)),
-                              AdviceStep.again()))));
+  /**
+   * @param stated the settings of the topics, as far as the inventory has them
+   */
+  private Stage stage(Map<String, TopicState> stated, Map<String, Long> bytes)
+      throws UnreadableException {
+    Set<String> byOwnRetention =
+        disks.expiredBytes(broker -> policies(Optional.empty(), stated)).keySet();
+    List<ListedTopic> changed =
+        listed().stream().filter(each -> byOwnRetention.contains(each.name())).toList();
+    boolean usesDefault = !byOwnRetention.containsAll(bytes.keySet());
+    boolean areServed = disks.areServed(bytes.keySet());
+    if (!areServed) {
+      new FullDiskAdvice(disks)
+          .requireReserve(Collections.max(bytes.entrySet(), Map.Entry.comparingByValue()).getKey());
+      if (!usesDefault) {
+        new FullDiskAdvice(disks).requireAcceptance(changed);
+      }
     }
-    if (topics.stream().allMatch(each -> each.acceptances().isEmpty())) {
-      List<String> accept = new ArrayList<>(first.settings().accept());
-      Stream.of(RiskyValue.RETENTION, RiskyValue.RETENTION_BYTES)
-          .filter(each -> first.acceptance(each) != null)
-          .map(first::nextAcceptance)
-          .forEach(accept::add);
-      disks
-          .run()
-          .stopAtError(
-              List.of(
-                  Finding.error(
-                      broker.host(),
-                      CHECK,
-                      "the retention of "
-                          + first.name()
-                          + " would free the full disks of "
-                          + disks.names(),
-                      "that deletes messages, and the stopped brokers cannot say who still needs them",
-                      Advice.when(
-                          Premise.OLD_MESSAGES_UNNEEDED,
-                          edit(first.name(), "accept", accept.toString()),
-                          AdviceStep.again()))));
-    }
+    // On its reserve alone, a broker may not catch up.
+    FullBrokerRestarts restarts =
+        disks.restarts(broker -> areServed ? policies(broker, stated) : Map.of(), Set.of());
+    String amounts =
+        Format.shortList(
+            bytes.entrySet().stream()
+                .map(each -> each.getKey() + " (" + Format.bytes(each.getValue()) + ")")
+                .toList());
+    String exception = usesDefault ? ", unless the cluster has a longer one for the topic" : "";
+    return Stage.live(
+            Stage.Timing.PREPARATION,
+            "the brokers on "
+                + disks.names()
+                + " restart, and their full disks lose what is beyond the retention of "
+                + amounts
+                + exception,
+            disks.full().stream().map(FullBroker::host).collect(Collectors.toSet()),
+            () -> free(List.copyOf(bytes.keySet()), changed, restarts, areServed))
+        .irreversible(
+            restarts.cost()
+                + " The messages beyond the retention of "
+                + amounts
+                + " will be deleted for good"
+                + exception
+                + ".");
   }
 
-  private void free(List<ListedTopic> topics, boolean areServed) {
+  private List<ListedTopic> listed() {
+    return ListedTopic.all(disks.hosts());
+  }
+
+  private NodeQueries nodeQueries() {
+    return disks.run().nodeQueries();
+  }
+
+  private Optional<RetentionPolicy> lowerDefault(FullBroker broker) {
+    return RetentionChange.of(disks.hosts(), disks.brokers()).accepted(broker.host());
+  }
+
+  private static TopicState withSettings(Map<String, String> own) {
+    return new TopicState(List.of(), own, Map.of(), List.of());
+  }
+
+  /** Returns what topics keep on a broker once it has the inventory's default. */
+  private Map<String, RetentionPolicy> policies(FullBroker broker, Map<String, TopicState> topics) {
+    return policies(lowerDefault(broker), topics);
+  }
+
+  private static Map<String, RetentionPolicy> policies(
+      Optional<RetentionPolicy> lowerDefault, Map<String, TopicState> topics) {
+    Map<String, RetentionPolicy> policies = new TreeMap<>();
+    topics.forEach(
+        (name, state) ->
+            policies.put(
+                name,
+                lowerDefault
+                    .map(lower -> DefaultRetention.policy(state, lower, Map.of()))
+                    .orElseGet(() -> RetentionPolicy.of(state, Map.of()))));
+    return policies;
+  }
+
+  private void free(
+      List<String> names,
+      List<ListedTopic> changed,
+      FullBrokerRestarts restarts,
+      boolean areServed) {
     Brokers brokers = disks.brokers();
-    NodeQueries nodeQueries = disks.run().nodeQueries();
-    List<String> names = topics.stream().map(ListedTopic::name).toList();
     if (!areServed || disks.full().size() > 1) {
       // The quorum may have stopped on the same disks.
       disks.startOthers();
     }
     if (!areServed) {
-      disks.startOnReserve(names);
+      restarts.startOnReserve();
+      disks
+          .run()
+          .requireOpen(
+              List.of(
+                  new TopicsMeasurable(
+                      brokers, names, changed.stream().map(ListedTopic::name).toList())));
       disks.run().requireOpen(List.of(new OwnersKnown(disks.hosts(), brokers)));
     }
     try {
-      KafkaOwnership owned = KafkaOwnership.read(disks.hosts(), brokers, nodeQueries);
-      // The review of the install judges, and explains, all other edits.
-      List<WantedTopic> accepted =
-          topics.stream()
-              .filter(each -> owned.topic(each.name()).isEmpty())
-              .map(RetentionRelief::onlyRetention)
-              .filter(each -> !each.accepted().isEmpty())
-              .toList();
-      for (List<WantedTopic> some : TopicReader.batches(accepted)) {
-        disks.apply(
-            Map.of(
-                brokers.queryHost(),
-                List.of(
-                    new KafkaTopics(
-                        Broker.UNIT,
-                        brokers.servers(),
-                        KafkaTopics.Route.ANY_BROKER,
-                        KafkaTopics.Part.BEFORE_LOWER_DEFAULT,
-                        some))));
+      KafkaOwnership owned = KafkaOwnership.read(disks.hosts(), brokers, nodeQueries());
+      store(changed.stream().filter(each -> owned.topic(each.name()).isEmpty()).toList());
+      Map<String, TopicState> states = new TreeMap<>();
+      for (List<String> some : TopicReader.batches(names)) {
+        states.putAll(ClusterTopics.reader(brokers, nodeQueries()).describe(some).byName());
       }
-      Map<String, TopicState> states =
-          ClusterTopics.reader(brokers, nodeQueries).describe(names).byName();
-      Map<String, RetentionPolicy> inForce = new TreeMap<>();
-      for (ListedTopic each : topics) {
-        TopicState state = states.get(each.name());
-        // Not while the inventory still asks for another one, which may be longer.
-        if (state != null && onlyRetention(each).changeBeforeRestarts(state) == null) {
-          inForce.put(each.name(), RetentionPolicy.of(state, Map.of()));
-        }
+      // Not while the inventory still asks for another one, which may be longer.
+      for (ListedTopic each : listed()) {
+        states.computeIfPresent(
+            each.name(),
+            (name, state) ->
+                onlyRetention(each).changeBeforeRestarts(state) == null ? state : null);
       }
-      disks.free(inForce);
+      // The review of the install refuses a default that shortens an owned topic.
+      Map<String, TopicState> unowned = new TreeMap<>(states);
+      unowned.keySet().removeIf(name -> owned.topic(name).isPresent());
+      restarts.free(
+          broker -> {
+            Map<String, RetentionPolicy> policies = policies(Optional.empty(), states);
+            policies.putAll(policies(broker, unowned));
+            return policies;
+          });
     } catch (IOException e) {
       throw unfinished(String.valueOf(e.getMessage()));
     } catch (UnreadableException e) {
       throw unfinished(e.why());
+    }
+  }
+
+  /** Stores the accepted retentions. The review of the install judges all other edits. */
+  private void store(List<ListedTopic> topics) {
+    List<WantedTopic> accepted =
+        topics.stream()
+            .map(RetentionRelief::onlyRetention)
+            .filter(each -> !each.accepted().isEmpty())
+            .toList();
+    for (List<WantedTopic> some : TopicReader.batches(accepted)) {
+      disks.apply(
+          Map.of(
+              disks.brokers().queryHost(),
+              List.of(
+                  new KafkaTopics(
+                      Broker.UNIT,
+                      disks.brokers().servers(),
+                      KafkaTopics.Route.ANY_BROKER,
+                      KafkaTopics.Part.BEFORE_LOWER_DEFAULT,
+                      some))));
     }
   }
 
@@ -213,64 +230,6 @@ public record RetentionRelief(FullDisks disks) {
         .keySet()
         .retainAll(Set.of(TopicState.RETENTION, TopicState.RETENTION_BYTES, TopicState.CLEANUP));
     return new WantedTopic(topic.name(), null, null, settings, topic.wanted().accepted());
-  }
-
-  /** Names the largest topic, with the longest usual retention that would free anything. */
-  private void suggest() throws UnreadableException {
-    Map<String, RetentionPolicy> all = new TreeMap<>();
-    for (FullBroker each : disks.full()) {
-      each.topics(disks.run().nodeQueries())
-          .forEach(topic -> all.put(topic, FullDisks.KEEP_NOTHING));
-    }
-    Map<String, Long> sizes = disks.expiredBytes(all);
-    if (sizes.isEmpty()) {
-      return;
-    }
-    Map.Entry<String, Long> largest =
-        Collections.max(sizes.entrySet(), Map.Entry.comparingByValue());
-    String topic = largest.getKey();
-    Advice advice = removal(topic);
-    for (Duration age : SUGGESTED) {
-      if (!disks
-          .expiredBytes(
-              Map.of(
-                  topic, new RetentionPolicy(age.toMillis(), RetentionPolicy.UNLIMITED, "delete")))
-          .isEmpty()) {
-        String retention = TopicWords.retention(age.toMillis());
-        advice =
-            Advice.when(
-                    Premise.OLD_MESSAGES_UNNEEDED,
-                    edit(topic, "retention", retention),
-                    edit(topic, "accept", "[retention/" + retention + "]"),
-                    AdviceStep.run("install"))
-                .or(advice);
-        break;
-      }
-    }
-    disks
-        .run()
-        .report(
-            Finding.error(
-                    null,
-                    CHECK,
-                    "the largest topic on the full disks of "
-                        + disks.names()
-                        + " is "
-                        + topic
-                        + ", with "
-                        + Format.bytes(largest.getValue()),
-                    "no retention in kafka.topics frees anything there",
-                    advice)
-                .withLevel(Event.Level.WARNING));
-  }
-
-  private static Advice removal(String topic) {
-    return Advice.when(Premise.TOPIC_UNNEEDED, AdviceStep.run("remove", "--topic", topic));
-  }
-
-  private static AdviceStep edit(String topic, String setting, String value) {
-    return new AdviceStep.EditInventory(
-        List.of("components", Broker.NAME, "topics", topic, setting), value);
   }
 
   /**

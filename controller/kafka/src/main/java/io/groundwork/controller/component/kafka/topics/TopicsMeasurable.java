@@ -13,8 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Passes when the cluster can say what these topics hold, which their review needs. */
-record TopicsMeasurable(Brokers brokers, List<String> topics) implements KafkaGate {
+/**
+ * Passes when the cluster can say what topics hold, which their review needs.
+ *
+ * @param measured some of the topics; of the others, only the settings are needed
+ */
+record TopicsMeasurable(Brokers brokers, List<String> topics, List<String> measured)
+    implements KafkaGate {
   @Override
   public String name() {
     return "topics answer";
@@ -37,16 +42,21 @@ record TopicsMeasurable(Brokers brokers, List<String> topics) implements KafkaGa
     TopicReader reader = ClusterTopics.reader(brokers, nodeQueries);
     try {
       Map<String, TopicState> states = reader.locate(topics).byName();
-      if (states.values().stream()
+      List<String> existing = measured.stream().filter(states::containsKey).toList();
+      if (existing.stream()
+          .map(states::get)
           .flatMap(each -> each.partitions().stream())
           .anyMatch(each -> each.leader() < 0)) {
-        return new Verdict.NotYet("a partition of " + Format.shortList(topics) + " has no leader");
+        return new Verdict.NotYet(
+            "a partition of " + Format.shortList(existing) + " has no leader");
       }
       // With ZooKeeper, a broker knows no topic in its first seconds.
       return states.isEmpty()
           ? new Verdict.NotYet("no broker knows " + Format.shortList(topics))
           : new Verdict.Pass(
-              Format.count(reader.measure(List.copyOf(states.keySet()), Map.of()).size(), "topic"));
+              Format.count(
+                  existing.isEmpty() ? states.size() : reader.measure(existing, Map.of()).size(),
+                  "topic"));
     } catch (IOException e) {
       return ClusterTopics.closed(e);
     }

@@ -140,7 +140,9 @@ class ControllerDataMissingTest {
   @Test
   void controllersWithoutDataDoNotStartOnTheDataOfOldBrokers() {
     cluster = PlanContextBuilder.kafka4();
-    cluster.facts("node1").file("/var/lib/kafka/meta.properties", "node.id=0\ncluster.id=AAA\n");
+    cluster
+        .facts("node1")
+        .file("/var/lib/kafka/meta.properties", "version=1\nnode.id=0\ncluster.id=AAA\n");
     assertThat(starting("node1", "node2", "node3"))
         .singleElement()
         .satisfies(e -> assertThat(e.seen()).startsWith("no data on 3 of 3 controllers"))

@@ -63,8 +63,8 @@ class ControllerPreflightTest {
 
   @Test
   void aDirectoryThatIsFormattedForAnotherIdIsRefused() {
-    cluster.facts("node1").file(CONTROLLER, "node.id=3007\ncluster.id=AAA\n");
-    cluster.facts("node2").file(BROKER, "node.id=7\ncluster.id=AAA\n");
+    cluster.facts("node1").file(CONTROLLER, "version=1\nnode.id=3007\ncluster.id=AAA\n");
+    cluster.facts("node2").file(BROKER, "version=1\nnode.id=7\ncluster.id=AAA\n");
     assertThat(findings())
         .containsExactlyInAnyOrder(
             "E node1 kafka-controller-id: /var/lib/kafka-controller has id 3007, the inventory has"
@@ -74,8 +74,8 @@ class ControllerPreflightTest {
 
   @Test
   void dataOfAnotherClusterIsRefused() {
-    cluster.facts("node1").file(CONTROLLER, "node.id=3000\ncluster.id=AAA\n");
-    cluster.facts("node2").file(BROKER, "node.id=1\ncluster.id=BBB\n");
+    cluster.facts("node1").file(CONTROLLER, "version=1\nnode.id=3000\ncluster.id=AAA\n");
+    cluster.facts("node2").file(BROKER, "version=1\nnode.id=1\ncluster.id=BBB\n");
     assertThat(findings())
         .containsExactly(
             "E node1 kafka-controller-id: /var/lib/kafka-controller belongs to cluster AAA, but the"
@@ -98,13 +98,16 @@ class ControllerPreflightTest {
         .containsExactly(
             "E node1 kafka-controller-id: no controller id in the inventory or in"
                 + " /var/lib/kafka-controller");
-    cluster.facts("node1").file(CONTROLLER, "node.id=3000\ncluster.id=AAA\n");
+    cluster.facts("node1").file(CONTROLLER, "version=1\nnode.id=3000\ncluster.id=AAA\n");
     assertThat(findings()).isEmpty();
   }
 
   @Test
   void anIdOnTheDiskOfABrokerIsNotUsedByAController() {
-    cluster.remove("/hosts/node3/kafka/id").facts("node3").file(BROKER, "node.id=3001\n");
+    cluster
+        .remove("/hosts/node3/kafka/id")
+        .facts("node3")
+        .file(BROKER, "version=1\nnode.id=3001\ncluster.id=AAA\n");
     assertThat(findings())
         .containsExactly(
             "E node2 kafka-controller-id: id 3001 is already used by the broker on node3");

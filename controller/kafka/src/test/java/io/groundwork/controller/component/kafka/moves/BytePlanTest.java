@@ -74,6 +74,15 @@ class BytePlanTest {
   }
 
   @Test
+  void replicasWhoseNamesAreTooLongForAMoveStay() {
+    kafka.disks(1000, "0/a", "0/b");
+    kafka.partition("t".repeat(230), 100, "0/a");
+    kafka.partition("t".repeat(230), 100, "0/a");
+    partitions(2, 50, "0/a");
+    assertThat(balanced()).containsExactly(200L, 100L);
+  }
+
+  @Test
   void aLargerDiskGetsMore() {
     kafka.disks(1000, "0/a").disks(3000, "1/a");
     partitions(40, 10, "0/a");

@@ -172,6 +172,31 @@ class PendingMovesTest {
             "log_dirs no longer has /data/2: the broker first moves 1 replica (10.0 MB) to /data/1");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'[/data/1]',MOVE", "'[/data/1, /data/3]',ADD_THEN_MOVE"})
+  void aReplicaWhoseNameIsTooLongForAMoveIsCopied(String directories, Way way) throws Exception {
+    kafka.partition("a".repeat(213), 10, "1/data/2");
+    kafka.partition("b".repeat(214), 10, "1/data/2", "0/data/1");
+    cluster.set(LOG_DIRS, directories);
+    assertThat(refusals()).isEmpty();
+    assertThat(pending().dropped(way).get(0).line())
+        .contains("moves 1 replica", "b is too long for a move between log directories");
+  }
+
+  @Test
+  void anOnlyReplicaWhoseNameIsTooLongNeedsOthersFirst() throws Exception {
+    String topic = "t".repeat(230);
+    kafka.partition(topic, 10, "1/data/2");
+    cluster.set(LOG_DIRS, "[/data/1]");
+    assertThat(refusals()).singleElement().asString().contains("node2 kafka-move", "too long");
+
+    AdvisedEdits.edits(pending().refusals().get(0).action()).get(0).applyTo(cluster);
+
+    assertThat(replicaMoves())
+        .singleElement()
+        .matches(move -> move.added().size() == 2 && move.directories().isEmpty());
+  }
+
   @Test
   void aDirectoryStaysIfTheOthersHaveNoRoom() throws Exception {
     kafka.partition("t", 600, "1/data/2");

@@ -1,0 +1,53 @@
+package io.groundwork.agent.data;
+
+import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.agent.node.NodeView;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The high watermarks with which a broker last stopped. The {@link DataGuard} notes them on the
+ * system disk, and deletes them at the next start. A backup agrees with its own checkpoints, so
+ * only this record shows that the broker has had more.
+ */
+public record OffsetsAtStop(String file) {
+  static final String UNIT = "kafka.service";
+  public static final OffsetsAtStop OF_BROKER = new OffsetsAtStop(DataRecord.PATH + "-offsets");
+
+  private static final Pattern FORMAT = Pattern.compile("format=(.*)");
+  private static final Pattern ENTRY = Pattern.compile("([\\w.-]+) ([0-9]{1,18}) (/.*)");
+
+  /** Returns the partitions of a log directory that end before their noted offset. */
+  List<String> outdated(String directory, NodeView node) throws IOException {
+    StoredFormat format =
+        StoredFormat.parse(
+            ReplicaLogs.matches(file, FORMAT, node)
+                .map(each -> each.group(1))
+                .findFirst()
+                .orElse("1"));
+    if (format.isNewer()) {
+      throw new IOException(file + " cannot be read: " + format.refusal());
+    }
+    List<Matcher> noted =
+        ReplicaLogs.matches(file, ENTRY, node)
+            .filter(each -> each.group(3).equals(directory))
+            .toList();
+    Map<String, Long> now =
+        noted.isEmpty() ? Map.of() : ReplicaLogs.highWatermarks(directory, node);
+    List<String> outdated = new ArrayList<>();
+    for (Matcher each : noted) {
+      String name = each.group(1);
+      long offset = Long.parseLong(each.group(2));
+      // Kafka may leave lines of partitions that are gone, so an unchanged line proves nothing.
+      if (now.getOrDefault(name, 0L) < offset
+          && ReplicaLogs.end(directory + "/" + name, node).offset() < offset) {
+        outdated.add(name);
+      }
+    }
+    return outdated;
+  }
+}

@@ -1,0 +1,68 @@
+package io.groundwork.agent.query;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The damaged files of a member. What the member repairs by itself at its start is not listed.
+ *
+ * @param unverified partitions for whose checksums the time was too short
+ */
+public record DamagedFiles(List<DamagedFile> files, List<String> unverified) implements Answer {
+  public static final DamagedFiles NONE = new DamagedFiles(List.of(), List.of());
+
+  /** Reads the data directories of a unit, for at most half of the timeout. */
+  public record Query(String unit, List<String> directories, Segments segments, int timeoutMillis)
+      implements NodeQuery<DamagedFiles>, NodeQuery.ReadOnly<DamagedFiles> {}
+
+  /** Which of a broker's segments are compared with their checksums. */
+  public enum Segments {
+    /** No damaged segment stops a broker. */
+    NONE,
+    /** Those of a stopped broker, except for what it recovers at its start after a crash. */
+    FLUSHED,
+    ALL
+  }
+
+  /**
+   * A damaged file, and its repair.
+   *
+   * @param problem continues a sentence that begins with the path
+   * @param parts what must be set aside, in this order, so that the member copies or writes it anew
+   * @param fallback null if the member needs another copy of the data
+   */
+  public record DamagedFile(
+      String path, String problem, List<Part> parts, @Nullable Fallback fallback) {}
+
+  /**
+   * A file or directory in a data directory.
+   *
+   * @param name its path below that directory
+   */
+  public record Part(String directory, String name, Content content) {
+    public String path() {
+      return directory + "/" + name;
+    }
+  }
+
+  /** What a member forgets with a part. */
+  public enum Content {
+    /** Nothing that it cannot write again by itself. */
+    DERIVED,
+    /** Its id, and that of the directory. */
+    IDENTITY,
+    /** The messages of the partition with the part's name. */
+    REPLICA,
+    /** Its copy of the cluster's metadata, or its vote. */
+    METADATA
+  }
+
+  /** How a member starts with its own data, if no other member can give it a copy. */
+  public sealed interface Fallback {
+    /** It does without these files. */
+    record Without(List<String> paths) implements Fallback {}
+
+    /** The damaged partition.metadata is written again, with this id. */
+    record TopicId(String id) implements Fallback {}
+  }
+}

@@ -1,0 +1,256 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.agent.data.RecordedDirectory;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.node.DirectoryState;
+import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.resource.CopiedDataSetAside;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.RecordedData;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service.ServiceDisabled;
+import io.groundwork.agent.server.AgentDirectory;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
+import io.groundwork.controller.component.HostData;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import io.groundwork.controller.engine.facts.MachineCopies;
+import io.groundwork.controller.engine.facts.MachineCopy;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.Planner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Turns a cloned machine into one that looks reinstalled: disables the original's members, renames
+ * their data directories, and deletes their records. The record of the cluster goes last, so that
+ * an interrupted run recognizes the copy again.
+ */
+final class CopyCleanup {
+  private static final String MY_ID = "/myid";
+  private static final List<String> RECORDS =
+      List.of(RebootQuery.RECORD, InstalledHosts.PATH, ClusterRecord.PATH);
+
+  private final RunContext context;
+  private final MachineCopy copy;
+  private final Facts disks;
+
+  private CopyCleanup(RunContext context, MachineCopy copy) {
+    this.context = context;
+    this.copy = copy;
+    Stream<String> directories =
+        copy.ids().keySet().stream()
+            .flatMap(component -> copy.directories(component).stream())
+            .flatMap(
+                path ->
+                    Stream.of(
+                        path,
+                        DataEvidence.directory(path),
+                        path + MetaProperties.FILE,
+                        path + MY_ID));
+    this.disks =
+        context
+            .sessionPool()
+            .session(copy.host())
+            .gatherFacts(Stream.concat(directories, RECORDS.stream().map(r -> r + "#")).toList());
+  }
+
+  /**
+   * Clears the host if it is a copy.
+   *
+   * @param facts of all hosts that were reached; those of this host are brought up to date
+   * @return whether the rebuild goes on
+   */
+  static boolean clearIfCopy(
+      RunContext context,
+      ChangeReview review,
+      Host host,
+      Map<String, Facts> facts,
+      RebuildOptions options) {
+    PlanContext reached = new PlanContext(context.runInputs().inventory(), facts, Map.of());
+    MachineCopy copy = new MachineCopies(context, reached).of(host).orElse(null);
+    if (copy == null) {
+      return true;
+    }
+    PlanContext own = reached.withFacts(Map.of(host.name(), copy.facts()));
+    new CopyCleanup(context, copy).run(review, own, options);
+    if (!options.dryRun() && !copy.isNew()) {
+      facts.putAll(new Preflight(context).refreshFacts(own).facts());
+      return true;
+    }
+    facts.keySet().forEach(context.hostOutcomes()::markComplete);
+    context.note(
+        host.name(),
+        "",
+        copy.isNew()
+            ? "the host is no member yet; 'groundwork install' adds it afterwards"
+            : "rebuild then installs the machine; a dry run cannot plan that before it is cleared");
+    return false;
+  }
+
+  private void run(ChangeReview review, PlanContext own, RebuildOptions options) {
+    List<CopiedDataSetAside> moves =
+        copy.ids().keySet().stream().flatMap(each -> moves(each).stream()).toList();
+    List<String> paths = moves.stream().map(CopiedDataSetAside::directory).toList();
+    if (!options.acceptedLosses().containsAll(copy.losses(paths))) {
+      throw context.refuse(copy.failure());
+    }
+    requireRenamable(moves);
+    String original = copy.original().name();
+    String text =
+        "a copy of %s: rebuild disables the services of %1$s here, and deletes their records"
+                .formatted(original)
+            + (moves.isEmpty()
+                ? ""
+                : ". Their data is kept as %s, which you can delete once the cluster is verified"
+                    .formatted(
+                        String.join(
+                            ", ", moves.stream().map(CopiedDataSetAside::target).toList())));
+    context.note(copy.host(), "", text);
+    reportOtherData();
+    List<Phase> phases = List.of(phase(moves));
+    if (options.dryRun()) {
+      new Planner(context).plan(new PhaseList(phases), own).report(context, true);
+      return;
+    }
+    UserConsent.ask(context, options.consent(), copy.host() + " is " + text + ".");
+    review.clearCopy(() -> new StageRunner(context).applyIfDrifted(own, phases));
+  }
+
+  /**
+   * A disk of the host's own may have survived under the cloned system, and stays. It has another
+   * id than the original; a directory that never has one goes with the others of its member.
+   */
+  private List<CopiedDataSetAside> moves(String component) {
+    List<String> all = copy.directories(component);
+    String copied = copy.ids().get(component);
+    boolean hasOwnDisk =
+        all.stream().flatMap(path -> id(path).stream()).anyMatch(id -> !id.equals(copied));
+    return all.stream()
+        .filter(path -> state(path).content() == DirectoryState.Content.FILLED)
+        .filter(
+            path ->
+                id(path)
+                    .map(id -> id.equals(copied))
+                    .orElse(!hasOwnDisk || state(path).fileSystem().mountPoint().equals("/")))
+        .map(
+            path ->
+                new CopiedDataSetAside(
+                    component + ".service", path, path + ".copy-of-" + copy.original().name()))
+        .toList();
+  }
+
+  private Optional<String> id(String directory) {
+    return Optional.ofNullable(MetaProperties.of(disks, directory))
+        .map(MetaProperties::nodeId)
+        .or(() -> Optional.ofNullable(disks.files().get(directory + MY_ID)).map(FileFact::content))
+        .map(String::strip)
+        .filter(id -> !id.isEmpty());
+  }
+
+  private DirectoryState state(String directory) {
+    return HostData.of(disks).state(directory).orElseThrow();
+  }
+
+  /** Kafka accepts no foreign folder in a log directory, so the files cannot stay inside. */
+  private void requireRenamable(List<CopiedDataSetAside> moves) {
+    List<AdviceStep> steps = new ArrayList<>();
+    for (CopiedDataSetAside move : moves) {
+      String path = move.directory();
+      boolean isShared = state(path).fileSystem().type().matches("nfs.*|cifs|ceph");
+      if (isShared
+          || Objects.requireNonNull(disks.files().get(path)).type().equals("link")
+          || disks.mounts().stream().anyMatch(each -> (each.path() + "/").startsWith(path + "/"))) {
+        steps.add(HostTask.STOP_UNIT.on(copy.host(), move.unit()));
+        steps.add((isShared ? HostTask.REPLACE_DISK : HostTask.MOVE_AWAY).on(copy.host(), path));
+      }
+    }
+    if (!steps.isEmpty()) {
+      steps.add(AdviceStep.again());
+      throw context.refuse(
+          new Event.Failed(
+              copy.host(),
+              "a copy of " + copy.original().name(),
+              "its data cannot be set aside where a directory is a mount point, a link or a share",
+              Advice.of(steps.stream().distinct().toArray(AdviceStep[]::new)),
+              ExitCodes.FAILED));
+    }
+  }
+
+  /** No cluster knows the content of exports and volumes, so only the operator can judge it. */
+  private void reportOtherData() {
+    for (DataDirectory each : recordedDirectories().toList()) {
+      if (!each.kind().isRestoredByRebuild()) {
+        context.report(
+            Event.Finding.warning(
+                copy.host(),
+                "rebuild-directory",
+                each.path() + " may have the files of " + copy.original().name(),
+                "rebuild leaves it as it is",
+                "Check its content before clients use it."));
+      }
+    }
+  }
+
+  private Stream<DataDirectory> recordedDirectories() {
+    return HostData.of(copy.facts()).record().entries().stream().map(RecordedDirectory::directory);
+  }
+
+  private Phase phase(List<CopiedDataSetAside> moves) {
+    List<String> units =
+        MemberComponent.NAMES.stream()
+            .filter(copy.original()::has)
+            .map(each -> each + ".service")
+            .toList();
+    List<Resource> work = new ArrayList<>();
+    units.forEach(unit -> work.add(new ServiceDisabled(unit)));
+    work.addAll(moves);
+    work.add(
+        new RecordedData(
+            List.of(),
+            List.of(),
+            recordedDirectories()
+                .filter(each -> units.contains(each.unit()))
+                .map(DataDirectory::path)
+                .toList()));
+    Stream.of(
+            units.stream().map(ServiceUnit::record),
+            MemberComponent.NAMES.stream().map(each -> AgentDirectory.PATH + "/" + each),
+            Stream.of(FormerMember.RECORDS))
+        .flatMap(paths -> paths)
+        .forEach(path -> work.add(new Directory.Reverted(path, true)));
+    for (String path : RECORDS) {
+      FileFact file = disks.files().get(path + "#");
+      if (file != null) {
+        work.add(new File.Reverted(path, file.content() + "\n"));
+      }
+    }
+    return new Phase(
+        copy.ids().keySet().iterator().next(), "Clear the copy", Map.of(copy.host(), work));
+  }
+}

@@ -1,0 +1,101 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.DamagedFiles.Segments;
+import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.FileDamage;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.gate.DamageSearch;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The members of the rebuilt host that have damaged files. */
+record HostDamage(List<DamagedMember> members) {
+  static final HostDamage NONE = new HostDamage(List.of());
+
+  /** Half of a query's time is spent on reading. */
+  private static final Duration SEARCH = Duration.ofSeconds(40);
+
+  /**
+   * Reads the host's data directories. Segments are read only if nothing else explains why the host
+   * needs a rebuild.
+   */
+  static HostDamage find(RunContext context, Host host, Facts facts) {
+    Search search = new Search(context, host, facts);
+    List<DamagedMember> members = new ArrayList<>();
+    for (String component : context.runInputs().components().keySet()) {
+      search.member(component, Segments.NONE).ifPresent(members::add);
+    }
+    PlanContext alone =
+        new PlanContext(context.runInputs().inventory(), Map.of(host.name(), facts), Map.of());
+    if (members.isEmpty()
+        && ServiceStartRecord.of(facts, Broker.UNIT) != null
+        && new MissingData(context, alone).on(host).isEmpty()) {
+      Segments segments = facts.isListening(Broker.UNIT) ? Segments.ALL : Segments.FLUSHED;
+      search.member(Broker.NAME, segments).ifPresent(members::add);
+    }
+    return new HostDamage(members);
+  }
+
+  /** Returns the host's facts as they will be, once the damaged parts are set aside. */
+  Facts without(Facts facts) {
+    if (members.isEmpty()) {
+      return facts;
+    }
+    Map<String, Facts.FileFact> files = new TreeMap<>(facts.files());
+    members.forEach(member -> member.parts().forEach(part -> files.remove(part.path())));
+    return facts.with(facts.listeners(), files, facts.former());
+  }
+
+  private record Search(RunContext context, Host host, Facts facts) {
+
+    Optional<DamagedMember> member(String component, Segments segments) {
+      String unit = component + ".service";
+      List<String> directories = new DamageSearch(context).directories(host.name(), unit);
+      if (directories.isEmpty() || facts.pendingTakeover(unit) != null) {
+        return Optional.empty();
+      }
+      DamagedFiles found =
+          ask(new DamagedFiles.Query(unit, directories, segments, (int) SEARCH.toMillis()));
+      if (!found.unverified().isEmpty()) {
+        context.note(
+            host.name(),
+            component,
+            "checksums are read for %d s, which left out %s; --replica replaces any partition"
+                .formatted(
+                    SEARCH.toSeconds() / 2, Format.count(found.unverified().size(), "partition")));
+      }
+      FileDamage damage = new FileDamage(host.name(), unit, found.files());
+      return found.files().isEmpty()
+          ? Optional.empty()
+          : Optional.of(new DamagedMember(component, damage, facts.isListening(unit)));
+    }
+
+    /** A directory that cannot be read is judged by the review, and by the start. */
+    private DamagedFiles ask(DamagedFiles.Query query) {
+      QueryResult<DamagedFiles> result = context.sessionPool().ask(host.name(), query);
+      if (!result.isAnswered()) {
+        context.report(
+            Finding.warning(
+                host.name(),
+                FileDamage.CHECK,
+                "the files of " + query.unit() + " were not checked",
+                result.why(),
+                "If the service fails, check its disk: journalctl -k on the host."));
+      }
+      return result.optional().orElse(DamagedFiles.NONE);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.ClusterRecord;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.InstalledHosts;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.session.HostKeys;
+import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds a quorum that has no majority without its reinstalled hosts. Each of their rebuilds would
+ * wait for the others, so only install can start them, on the data that survived.
+ *
+ * @param rest the other hosts
+ */
+record ReinstalledMajority(RunContext context, PlanContext rest, Host host, HostKeys keys) {
+
+  /** Returns the refusal of the reinstalled host, with the way forward. */
+  Optional<Event.Failed> refusal() {
+    Inventory all = context.runInputs().inventory();
+    InstalledHosts installed = InstalledHosts.join(all, rest.facts());
+    for (Component component : context.runInputs().components().values()) {
+      String name = component.schema().name();
+      if (!(component instanceof MemberComponent member) || !member.isQuorum() || !host.has(name)) {
+        continue;
+      }
+      List<Host> others =
+          all.with(name).stream()
+              .filter(each -> !each.name().equals(host.name()))
+              .filter(each -> installed.find(all, each).filter(old -> old.has(name)).isPresent())
+              .toList();
+      List<Host> reinstalled = others.stream().filter(each -> isReinstalled(each, name)).toList();
+      if (!reinstalled.isEmpty() && others.size() - reinstalled.size() <= (others.size() + 1) / 2) {
+        return Optional.of(refusal(name, reinstalled));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isReinstalled(Host other, String component) {
+    Facts facts = rest.facts().get(other.name());
+    if (facts != null) {
+      return ClusterRecord.of(facts) == null
+          && ServiceStartRecord.of(facts, component + ".service") == null;
+    }
+    try {
+      return !keys.compare(other).trusted();
+    } catch (SessionException e) {
+      return false; // The run has reported that it cannot be reached.
+    }
+  }
+
+  private Event.Failed refusal(String component, List<Host> reinstalled) {
+    AdviceStep next =
+        reinstalled.stream()
+            .filter(each -> !rest.facts().containsKey(each.name()))
+            .findFirst()
+            .map(each -> AdviceStep.run("rebuild", "--host", each.name()))
+            .orElse(AdviceStep.run("install"));
+    return new Event.Failed(
+        host.name(),
+        "not rebuilt",
+        component
+            + " has no majority without this host and "
+            + String.join(", ", reinstalled.stream().map(Host::name).toList())
+            + "; once rebuild has accepted all new host keys, install starts them on the data that survived",
+        Advice.of(next),
+        ExitCodes.FAILED);
+  }
+}

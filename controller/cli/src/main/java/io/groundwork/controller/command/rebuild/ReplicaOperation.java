@@ -1,0 +1,74 @@
+package io.groundwork.controller.command.rebuild;
+
+import io.groundwork.controller.command.execution.ByteRate;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.moves.ReplicaReplacement;
+import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.StageControl;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+
+/**
+ * Implements {@code rebuild --replica}: a running broker gets a new copy of one partition. The
+ * replica moves as in a rebalance, so it passes the same review.
+ */
+record ReplicaOperation(String host, String partition, boolean dryRun, UserConsent consent)
+    implements Operation {
+  @Override
+  public void run(RunContext context) {
+    validate(context.runInputs().inventory());
+    PlanContext hosts = new Preflight(context).connect(dryRun ? Access.VERIFY : Access.CHANGE);
+    if (!hosts.facts().containsKey(host)) {
+      throw new RunAbortedException("the host cannot be reached");
+    }
+    ChangeReview review = new ChangeReview(context, ChangingCommand.REBALANCE);
+    review.require(hosts, reviewed -> new IntendedChange.InCluster(reviewed, false));
+    PartitionMoveSteps steps =
+        PartitionMoveSteps.of(hosts)
+            .orElseThrow(
+                () ->
+                    context.refuse(
+                        host,
+                        "not replaced",
+                        "the id of a broker is neither in the inventory nor on its disk",
+                        "Run install first."));
+    ReplicaReplacement replacement =
+        new ReplicaReplacement(new StageControl(context), steps, host, partition, ByteRate.DEFAULT);
+    if (dryRun) {
+      replacement.reportPlan();
+    } else {
+      review.confirm(consent, List.of(replacement.question()));
+      replacement.run();
+    }
+    hosts.facts().keySet().forEach(context.hostOutcomes()::markComplete);
+  }
+
+  private void validate(Inventory inventory) {
+    List<String> brokers = inventory.with(Broker.NAME).stream().map(Host::name).toList();
+    if (!brokers.contains(host)) {
+      throw new InvalidInputException(
+          "--host " + host,
+          "the inventory has no such broker",
+          brokers.isEmpty()
+              ? "Leave --replica out."
+              : "Use one of these hosts: " + String.join(", ", brokers));
+    } else if (!partition.matches(".+-[0-9]+")) {
+      throw new InvalidInputException(
+          "--replica " + partition,
+          "not the name of a partition",
+          "Give the topic and the number, such as orders-2.");
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.groundwork.controller.command.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.data.DataEvidence;
+import io.groundwork.controller.command.repair.DamagedCluster.Mode;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.fixture.Damage;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** No repair lets a replica lead that lacks messages which another one has. */
+class NewestMessagesTest {
+  private static final String LOG = SimulatedHost.LOGS + "/orders-0/log";
+
+  @Test
+  void theOtherDisksShowThatABackupIsOld() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    String backup = cluster.host("node3").files.get(LOG);
+    for (String host : List.of("node1", "node2", "node3")) {
+      cluster.host(host).stop(Broker.UNIT);
+    }
+    cluster.host("node3").files.put(LOG, backup);
+
+    assertThat(cluster.expect(3, "start").problems()).contains("lack all or part", "orders-0");
+    assertThat(cluster.running(Broker.UNIT)).isEmpty();
+    assertThat(cluster.expect(3, "rebuild --host node3").problems())
+        .contains("groundwork start --only kafka --limit node1,node2");
+    cluster.expect(0, "start --only kafka --limit node1,node2");
+    assertThat(cluster.expect(3, "rebuild --host node3").problems()).contains("--lose orders");
+    long newest = cluster.kafka.messages(1);
+    cluster.kafka.isWrittenTo = false;
+    cluster.expect(0, "rebuild --host node3 --lose orders");
+
+    assertThat(newest).isGreaterThan(Long.parseLong(backup));
+    assertThat(cluster.kafka.inSync())
+        .map(cluster.kafka::messages)
+        .containsExactly(newest, newest, newest);
+  }
+
+  @Test
+  void aBackupThatIsNewerThanEverySurvivorLeads() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    for (String host : List.of("node1", "node2", "node3")) {
+      cluster.host(host).stop(Broker.UNIT);
+    }
+    cluster.host("node2").files.put(LOG, "1");
+    cluster.host("node3").files.put(DataEvidence.outdated(SimulatedHost.LOGS), "orders-0");
+
+    cluster.expect(3, "start --limit node3");
+    cluster.expect(0, "start --limit node1,node2");
+    assertThat(cluster.expect(3, "rebuild --host node3").problems()).contains("--lose orders");
+    long backup = cluster.kafka.messages(2);
+    cluster.kafka.isWrittenTo = false;
+    cluster.expect(0, "rebuild --host node3 --lose orders");
+
+    assertThat(cluster.kafka.inSync())
+        .map(cluster.kafka::messages)
+        .containsExactly(backup, backup, backup);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anUncleanElectionThatOnlyTheClusterKnowsOfNeedsALimit(Mode mode) {
+    DamagedCluster cluster = DamagedCluster.installed(mode, 3);
+    cluster.expect(0, "stop");
+    cluster.kafka.isUnclean = true;
+    cluster.damage("node3", Damage.MACHINE_DOWN);
+
+    for (String moment : List.of("the quorum is down", "the quorum runs")) {
+      assertThat(cluster.expect(4, "start").problems())
+          .as(moment)
+          .contains("is in force for orders", "groundwork start --limit node1,node2");
+      assertThat(cluster.running(Broker.UNIT)).isEmpty();
+    }
+    cluster.expect(4, "start --limit node1,node2");
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node2");
+  }
+}

@@ -1,0 +1,148 @@
+package io.groundwork.controller.command.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.query.PortResults.Outcome;
+import io.groundwork.agent.query.PortResults.Result;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Gate.Suspect;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.StallCause;
+import io.groundwork.controller.component.StallCause.Effect;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.engine.FakeSession;
+import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.fixture.Kafka4Install;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A gate of the brokers stays closed for two minutes, although all units are active. */
+class StalledWaitTest {
+  private final RunScenario scenario = new RunScenario(Kafka4Install.complete());
+  private List<StallCause> causes = List.of();
+  private boolean isAdvancing;
+
+  private final Gate gate =
+      new Gate() {
+        @Override
+        public String name() {
+          return "in sync";
+        }
+
+        @Override
+        public String component() {
+          return "kafka";
+        }
+
+        @Override
+        public Duration timeout() {
+          return Duration.ofMinutes(2);
+        }
+
+        @Override
+        public Suspect suspect() {
+          return new Suspect("node2", "kafka.service", 9092, "");
+        }
+
+        @Override
+        public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+          return causes;
+        }
+
+        @Override
+        public boolean isAdvancing() {
+          return isAdvancing;
+        }
+
+        @Override
+        public Verdict check(NodeQueries nodeQueries) {
+          return new Verdict.NotYet("behind");
+        }
+      };
+
+  private Event.GateChecked await(String log) {
+    scenario
+        .nodes
+        .get("node2")
+        .symptoms
+        .put("kafka.service", new Symptoms(true, "", log, List.of()));
+    scenario.run(
+        context -> {
+          PlanContext unused = new Preflight(context).connect(Preflight.Access.STATUS);
+          assertThat(new GateRunner(context).findClosedGates(List.of(gate))).hasSize(1);
+        });
+    return scenario.events(Event.GateChecked.class).get(0);
+  }
+
+  private void gateKnows(Effect effect) {
+    causes =
+        List.of(
+            StallCause.of(
+                effect, "node2", "own", "its own cause", Advice.of(AdviceStep.again()), ""));
+  }
+
+  private List<String> warnings() {
+    return scenario.events(Event.Finding.class).stream()
+        .map(each -> each.host() + " " + each.why() + " " + each.action())
+        .toList();
+  }
+
+  @Test
+  void aBlockingCauseEndsTheWaitWithinAMinute() {
+    gateKnows(Effect.BLOCKS);
+
+    Event.GateChecked end = await("");
+
+    assertThat(end.millis()).isLessThan(60_000);
+    assertThat(end.reason().cause()).isEqualTo("own");
+    assertThat(end.advice()).isEqualTo(causes.get(0).advice());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DELAYS, true, 1", "UNCERTAIN, true, 0", "UNCERTAIN, false, 1"})
+  void aCauseIsToldOnceAndAGuessOnlyWithoutProgress(Effect effect, boolean advances, int told) {
+    gateKnows(effect);
+    isAdvancing = advances;
+
+    assertThat(await("").millis()).isEqualTo(120_000);
+    assertThat(warnings()).hasSize(told);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "9092, SILENT, frozen, restart --only kafka --limit node3",
+    "9093, SILENT, frozen, restart --only kafka-controller --limit node3",
+    "9092, LARGE_PACKETS_LOST, mtu, Compare the MTU"
+  })
+  void aMemberThatDoesNotAnswerComesBeforeAGuess(
+      int port, Outcome outcome, String cause, String next) {
+    gateKnows(Effect.UNCERTAIN);
+    for (FakeSession node : scenario.nodes.values()) {
+      node.ports =
+          target ->
+              target.address().equals("10.77.0.13") && target.port() == port
+                  ? new Result(outcome, "")
+                  : Result.ANSWERED;
+    }
+
+    assertThat(await("").reason().cause()).isEqualTo(cause);
+    assertThat(warnings()).singleElement().asString().startsWith("node3").contains(next);
+  }
+
+  @Test
+  void aKnownErrorInTheLogIsToldDuringTheWait() {
+    await("java.io.IOException: Too many open files");
+
+    assertThat(warnings()).singleElement().asString().startsWith("node2").contains("files");
+  }
+}

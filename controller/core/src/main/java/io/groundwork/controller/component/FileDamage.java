@@ -1,0 +1,56 @@
+package io.groundwork.controller.component;
+
+import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.DamagedFiles.DamagedFile;
+import io.groundwork.agent.query.DamagedFiles.Segments;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The damaged files of a member, as every command describes them. */
+public record FileDamage(String host, String unit, List<DamagedFile> files) {
+  public static final String CHECK = "damaged-file";
+
+  private static final int SEARCH_MILLIS = 10_000;
+  private static final int SHOWN = 5;
+
+  /**
+   * Looks for files that stop a member. This only adds a cause to a failure that the caller
+   * reports, so a host that does not answer has none.
+   */
+  public static Optional<FileDamage> find(
+      String host, String unit, List<String> directories, NodeQueries nodeQueries) {
+    return directories.isEmpty()
+        ? Optional.empty()
+        : nodeQueries
+            .ask(host, new DamagedFiles.Query(unit, directories, Segments.NONE, SEARCH_MILLIS))
+            .optional()
+            .filter(found -> !found.files().isEmpty())
+            .map(found -> new FileDamage(host, unit, found.files()));
+  }
+
+  /** Describes a file with a member's id that the facts show to be damaged. */
+  public static Finding ofIdentity(String host, String unit, String path) {
+    DamagedFile file = new DamagedFile(path, "is empty or malformed", List.of(), null);
+    return new FileDamage(host, unit, List.of(file)).finding();
+  }
+
+  public static Advice repair(String host) {
+    return Advice.of(AdviceStep.run("rebuild", "--host", host));
+  }
+
+  public String seen() {
+    return files.stream()
+            .limit(SHOWN)
+            .map(file -> file.path() + " " + file.problem())
+            .collect(Collectors.joining("; "))
+        + (files.size() > SHOWN ? "; and " + (files.size() - SHOWN) + " more files" : "");
+  }
+
+  public Finding finding() {
+    return Finding.error(host, CHECK, seen(), unit + " cannot use such a file", repair(host));
+  }
+}

@@ -1,0 +1,60 @@
+package io.groundwork.controller.engine.gate;
+
+import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.FileDamage;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.diagnosis.RecognizedCause;
+import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks for damaged files in the data directories of members that fail. */
+public record DamageSearch(RunContext context) {
+
+  /** Returns the directories in which a unit keeps its share of its cluster's data. */
+  public List<String> directories(String name, String unit) {
+    Inventory inventory = context.runInputs().inventory();
+    Host host = inventory.hosts().get(name);
+    String role = unit.replaceFirst("\\.service$", "");
+    Component component = context.runInputs().components().get(role);
+    return host == null || component == null || !host.has(role)
+        ? List.of()
+        : component.requirements(inventory, host).declaredData().stream()
+            .filter(each -> each.kind() == DataDirectory.Kind.MEMBER)
+            .map(DataDirectory::path)
+            .toList();
+  }
+
+  Optional<FileDamage> of(String host, String unit) {
+    return FileDamage.find(host, unit, directories(host, unit), context.sessionPool());
+  }
+
+  /** Returns the files as the cause of a failure. A log often has only their consequences. */
+  Optional<RecognizedCause> cause(String host, String unit, Optional<RecognizedCause> logged) {
+    String next = FileDamage.repair(host).text();
+    String line = logged.map(RecognizedCause::line).orElse("");
+    return of(host, unit)
+        .map(
+            each -> new RecognizedCause(FileDamage.CHECK, each.seen(), next, line, true, null, ""));
+  }
+
+  /** Returns the findings about the members of a component that do not serve. */
+  public List<Finding> ofStopped(PlanContext hosts, String component) {
+    String unit = component + ".service";
+    return HostExecutor.awaitAll(
+            hosts.hostsWith(component).stream()
+                .filter(host -> hosts.facts(host).unreadable().isEmpty())
+                .filter(host -> !hosts.facts(host).isListening(unit))
+                .map(host -> context.executor().start(() -> of(host.name(), unit)))
+                .toList())
+        .stream()
+        .flatMap(Optional::stream)
+        .map(FileDamage::finding)
+        .toList();
+  }
+}

@@ -1,0 +1,137 @@
+package io.groundwork.controller.component.kafka.topics;
+
+import io.groundwork.agent.topics.RetentionPolicy;
+import io.groundwork.agent.topics.RiskyValue;
+import io.groundwork.agent.topics.TopicWords;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Format;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Says what would free full disks, while the inventory does not. */
+record FullDiskAdvice(FullDisks disks) {
+  static final String CHECK = "disk-full";
+  private static final List<Duration> SUGGESTED =
+      List.of(Duration.ofDays(3), Duration.ofDays(1), Duration.ofHours(1));
+
+  /** Names the largest topic, with the longest usual retention that would free anything. */
+  void suggest() throws UnreadableException {
+    Map<String, RetentionPolicy> all = new TreeMap<>();
+    for (FullBroker each : disks.full()) {
+      each.topics(disks.run().nodeQueries())
+          .forEach(topic -> all.put(topic, FullDisks.KEEP_NOTHING));
+    }
+    Map<String, Long> sizes = disks.expiredBytes(broker -> all);
+    if (sizes.isEmpty()) {
+      return;
+    }
+    Map.Entry<String, Long> largest =
+        Collections.max(sizes.entrySet(), Map.Entry.comparingByValue());
+    String topic = largest.getKey();
+    Advice advice = removal(topic);
+    for (Duration age : SUGGESTED) {
+      if (!disks
+          .expiredBytes(
+              broker ->
+                  Map.of(
+                      topic,
+                      new RetentionPolicy(age.toMillis(), RetentionPolicy.UNLIMITED, "delete")))
+          .isEmpty()) {
+        String retention = TopicWords.retention(age.toMillis());
+        advice =
+            Advice.when(
+                    Premise.OLD_MESSAGES_UNNEEDED,
+                    edit(topic, "retention", retention),
+                    edit(topic, "accept", "[retention/" + retention + "]"),
+                    AdviceStep.run("install"))
+                .or(advice);
+        break;
+      }
+    }
+    disks
+        .run()
+        .report(
+            Finding.error(
+                    null,
+                    CHECK,
+                    "the largest topic on the full disks of "
+                        + disks.names()
+                        + " is "
+                        + topic
+                        + ", with "
+                        + Format.bytes(largest.getValue()),
+                    "no retention in the inventory frees anything there",
+                    advice)
+                .withLevel(Event.Level.WARNING));
+  }
+
+  private static Advice removal(String topic) {
+    return Advice.when(Premise.TOPIC_UNNEEDED, AdviceStep.run("remove", "--topic", topic));
+  }
+
+  private static AdviceStep edit(String topic, String setting, String value) {
+    return new AdviceStep.EditInventory(
+        List.of("components", Broker.NAME, "topics", topic, setting), value);
+  }
+
+  /** Refuses to start the cluster without a reserve. */
+  void requireReserve(String topic) {
+    FullBroker broker = disks.full().get(0);
+    if (disks.releases().isEmpty()) {
+      disks
+          .run()
+          .stopAtError(
+              List.of(
+                  Finding.error(
+                      broker.host(),
+                      CHECK,
+                      "the full disks of " + disks.names() + " have no reserve",
+                      "a retention can be changed only while the topic's brokers run",
+                      removal(topic)
+                          .or(
+                              Premise.ALWAYS,
+                              HostTask.ENLARGE_DISK.on(broker.host(), broker.directories().get(0)),
+                              AdviceStep.again()))));
+    }
+  }
+
+  /** Refuses to spend the reserve on changes that their review would refuse. */
+  void requireAcceptance(List<ListedTopic> topics) {
+    ListedTopic first = topics.get(0);
+    if (topics.stream().allMatch(each -> each.acceptances().isEmpty())) {
+      List<String> accept = new ArrayList<>(first.settings().accept());
+      Stream.of(RiskyValue.RETENTION, RiskyValue.RETENTION_BYTES)
+          .filter(each -> first.acceptance(each) != null)
+          .map(first::nextAcceptance)
+          .forEach(accept::add);
+      disks
+          .run()
+          .stopAtError(
+              List.of(
+                  Finding.error(
+                      disks.full().get(0).host(),
+                      CHECK,
+                      "the retention of "
+                          + first.name()
+                          + " would free the full disks of "
+                          + disks.names(),
+                      "that deletes messages, and the stopped brokers cannot say who still needs them",
+                      Advice.when(
+                          Premise.OLD_MESSAGES_UNNEEDED,
+                          edit(first.name(), "accept", accept.toString()),
+                          AdviceStep.again()))));
+    }
+  }
+}
