@@ -38,6 +38,9 @@ public final class Suite {
   /** Damaged clusters, which are repaired by following the advice. */
   static final String REPAIRS = "repairs";
 
+  /** The worst day: lost quorums, lost replicas, backups and their restore. */
+  static final String RECOVERY = "recovery";
+
   /** Topics, quotas, and what Connect owns in Kafka. */
   static final String TOPICS = "topics";
 
