@@ -39,7 +39,8 @@ public final class DamagedFileSearch {
           });
       return query.segments() == Segments.NONE || !query.unit().equals("kafka.service")
           ? new DamagedFiles(found, List.of())
-          : new SegmentChecksums(files, query.segments()).addTo(found, query.directories());
+          : new SegmentChecksums(files, query.segments(), query.partition())
+              .addTo(found, query.directories());
     } catch (IOException e) {
       return new Answer.Failure("the data directories cannot be read: " + e.getMessage(), true);
     }

@@ -11,12 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a broker's segments with their checksums. The broker runs with a damaged one, but
  * followers, consumers and the cleaner cannot get past it.
  */
-record SegmentChecksums(DataFiles files, Segments wanted) {
+record SegmentChecksums(DataFiles files, Segments wanted, @Nullable String partition) {
 
   /** Adds the first damaged segment of each partition. */
   DamagedFiles addTo(List<DamagedFile> known, List<String> directories) throws IOException {
@@ -26,7 +27,7 @@ record SegmentChecksums(DataFiles files, Segments wanted) {
       List<String> names = files.names(directory);
       boolean isRecovered = wanted == Segments.ALL || names.contains(KafkaFiles.CLEAN_STOP);
       Map<String, Long> flushed = isRecovered ? Map.of() : recoveryPoints(directory);
-      for (String name : names.stream().filter(SegmentChecksums::isPartition).toList()) {
+      for (String name : names.stream().filter(this::isRead).toList()) {
         try {
           firstDamaged(directory, name, isRecovered, flushed.getOrDefault(name, 0L))
               .ifPresent(found::add);
@@ -38,8 +39,10 @@ record SegmentChecksums(DataFiles files, Segments wanted) {
     return new DamagedFiles(found, unverified);
   }
 
-  private static boolean isPartition(String name) {
-    return name.matches("[\\w.-]+-[0-9]+") && !name.equals(KafkaFiles.METADATA_LOG);
+  private boolean isRead(String name) {
+    return partition == null
+        ? name.matches("[\\w.-]+-[0-9]+") && !name.equals(KafkaFiles.METADATA_LOG)
+        : name.equals(partition);
   }
 
   private Map<String, Long> recoveryPoints(String directory) throws IOException {

@@ -99,16 +99,19 @@ public record DataGuard(DataRecord record) {
 
       # A recovery that fails on a full disk can be marked as a clean stop. Kafka would then read the
       # timestamp 0 from an index that still ends with zeros, and delete the segment as expired.
+      # It would also trust a segment that has changed since, and append behind half a batch.
       force_recovery() {
         [ -f "$path/.kafka_cleanshutdown" ] || return 0
         # The default size is found without reading, also on a disk that is too slow for the rest.
-        if [ -n "$(time_indexes -size 10485756c -print -quit)" ] ||
-          time_indexes -exec tail -q -c 12 {} + | od -An -v -tx1 -w12 | grep -q '^[ 0]*$'; then
+        if [ -n "$(segments timeindex -size 10485756c -print -quit)" ] ||
+          [ -n "$(segments '*' -newer "$path/.kafka_cleanshutdown" -print -quit)" ] ||
+          segments timeindex -exec tail -q -c 12 {} + | od -An -v -tx1 -w12 | grep -q '^[ 0]*$'; then
           rm -f "$path/.kafka_cleanshutdown"
         fi
       }
-      time_indexes() {
-        timeout 5 find "$path/" -maxdepth 2 -type f -name '*.timeindex' ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' "$@"
+      segments() {
+        extension=$1 && shift
+        timeout 5 find "$path/" -maxdepth 2 -type f -name "[0-9]*.$extension" ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' "$@"
       }
 
       before=$([ "$1" != nfs-server.service ] || cat "$exports" 2>/dev/null)

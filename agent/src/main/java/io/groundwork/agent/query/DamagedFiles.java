@@ -11,9 +11,22 @@ import org.jspecify.annotations.Nullable;
 public record DamagedFiles(List<DamagedFile> files, List<String> unverified) implements Answer {
   public static final DamagedFiles NONE = new DamagedFiles(List.of(), List.of());
 
-  /** Reads the data directories of a unit, for at most half of the timeout. */
-  public record Query(String unit, List<String> directories, Segments segments, int timeoutMillis)
-      implements NodeQuery<DamagedFiles>, NodeQuery.ReadOnly<DamagedFiles> {}
+  /**
+   * Reads the data directories of a unit, for at most half of the timeout.
+   *
+   * @param partition the only one whose segments are read; null for all
+   */
+  public record Query(
+      String unit,
+      List<String> directories,
+      Segments segments,
+      @Nullable String partition,
+      int timeoutMillis)
+      implements NodeQuery<DamagedFiles>, NodeQuery.ReadOnly<DamagedFiles> {
+    public Query(String unit, List<String> directories, Segments segments, int timeoutMillis) {
+      this(unit, directories, segments, null, timeoutMillis);
+    }
+  }
 
   /** Which of a broker's segments are compared with their checksums. */
   public enum Segments {

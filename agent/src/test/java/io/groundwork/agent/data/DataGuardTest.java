@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -143,13 +144,26 @@ class DataGuardTest {
   @ParameterizedTest
   @CsvSource({"0, true", "12, true", "1020, false", "10485756, false"})
   void aStopThatLeftATimeIndexOpenDoesNotCountAsClean(int bytes, boolean isClean) throws Exception {
-    Path marker = Files.createFile(data.resolve(".kafka_cleanshutdown"));
     byte[] oneEntry = ByteBuffer.allocate(12).putLong(1_700_000_000_000L).array();
     Path partition = Files.createDirectory(data.resolve("orders-0"));
     Files.write(partition.resolve("0.timeindex"), oneEntry);
     Files.write(partition.resolve("9.timeindex"), Arrays.copyOf(oneEntry, bytes));
+    Path marker = Files.createFile(data.resolve(".kafka_cleanshutdown"));
     assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
     assertThat(Files.exists(marker)).isEqualTo(isClean);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"orders-0, false", "__cluster_metadata-0, true"})
+  void kafkaRecoversASegmentThatHasChangedSinceItsCleanStop(String partition, boolean isClean)
+      throws Exception {
+    Files.setLastModifiedTime(
+        Files.createFile(data.resolve(".kafka_cleanshutdown")), FileTime.fromMillis(1000));
+    SegmentFiles.write(data.resolve(partition), 0, 1);
+
+    assertThat(guard(entry(Kind.MEMBER, UNIT, fileSystem("nothing")), UNIT)).isZero();
+
+    assertThat(Files.exists(data.resolve(".kafka_cleanshutdown"))).isEqualTo(isClean);
   }
 
   @Test

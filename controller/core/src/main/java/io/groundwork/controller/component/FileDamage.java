@@ -25,11 +25,20 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
       String host, String unit, List<String> directories, NodeQueries nodeQueries) {
     return directories.isEmpty()
         ? Optional.empty()
-        : nodeQueries
-            .ask(host, new DamagedFiles.Query(unit, directories, Segments.NONE, SEARCH_MILLIS))
-            .optional()
-            .filter(found -> !found.files().isEmpty())
-            .map(found -> new FileDamage(host, unit, found.files()));
+        : find(
+            host,
+            new DamagedFiles.Query(unit, directories, Segments.NONE, SEARCH_MILLIS),
+            nodeQueries);
+  }
+
+  /** Returns the files that a search finds; nothing if the host does not answer. */
+  public static Optional<FileDamage> find(
+      String host, DamagedFiles.Query query, NodeQueries nodeQueries) {
+    return nodeQueries
+        .ask(host, query)
+        .optional()
+        .filter(found -> !found.files().isEmpty())
+        .map(found -> new FileDamage(host, query.unit(), found.files()));
   }
 
   /** Describes a file with a member's id that the facts show to be damaged. */

@@ -75,6 +75,20 @@ class DamagedFilesIT {
         "printf XXXX | dd of=$(ls /var/lib/kafka/orders-1/*.log | head -n 1) bs=1 seek=200 conv=notrunc");
     expect(0, "rebuild --host node1", "00.log fails its checksum");
     harmless("node1");
+
+    // A file system that loses the end of a file leaves its time.
+    harm("node2", "kafka", "f=$(new 6 log); half $f; touch -r .kafka_cleanshutdown $f", true);
+    lab.awaitPort(lab.brokers().get(1));
+    lab.asRoot(
+        "node2",
+        FaultScenario.waitUntil("grep -q 'orders-6 marked as failed' /var/log/kafka/server.log"));
+    expect(
+        3,
+        "verify",
+        "Why: node2",
+        "/var/lib/kafka/orders-6/0",
+        "rebuild --host node2 --replica orders-6");
+    expect(0, "rebuild --host node2 --replica orders-6");
     finish();
   }
 
@@ -144,7 +158,7 @@ class DamagedFilesIT {
         """
         empty $(old 0 index) $(new 0 timeindex) $(new 0 snapshot) orders-0/leader-epoch-checkpoint
         zero $(old 2 index) $(new 3 index) $(old 3 timeindex) $(new 4 timeindex) $(new 2 snapshot)
-        half $(old 5 index) $(old 5 timeindex) $(new 5 snapshot)
+        half $(old 5 index) $(old 5 timeindex) $(new 5 snapshot) $(new 6 log); empty $(new 7 log)
         zero .kafka_cleanshutdown; empty {cleaner,log-start,replication}-offset-checkpoint
         """,
         false);

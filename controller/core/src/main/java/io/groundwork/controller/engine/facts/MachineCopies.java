@@ -171,7 +171,7 @@ public record MachineCopies(RunContext context, PlanContext hosts) {
     }
 
     boolean isAtRecordedAddress() {
-      return record.address().equals(host.address());
+      return record.address().isEmpty() || record.address().equals(host.address());
     }
 
     boolean has(String address) {

@@ -2,11 +2,14 @@ package io.groundwork.controller.component.kafka.partitions;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
+import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.DamagedFiles.Segments;
 import io.groundwork.agent.query.HostAnswer.LogEntries;
 import io.groundwork.agent.query.HostAnswer.LogEntries.Entry;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ServiceQuery;
+import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.StallCause.Effect;
@@ -121,7 +124,7 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
     return nodeQueries.ask(host, query).mapOrElse(LogEntries::all, List.of());
   }
 
-  private static Optional<StallCause> cause(Lag lag, List<Entry> log) {
+  private Optional<StallCause> cause(Lag lag, List<Entry> log) {
     String leader = "leaderId=" + lag.leader().id() + ",";
     String name = "partition " + lag.partition() + " ";
     List<Entry> errors =
@@ -141,6 +144,30 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
     if (isCorrupt(last) && errors.stream().filter(LaggingReplicas::isCorrupt).count() >= REPEATS) {
       return Optional.of(damaged(lag, last));
     }
+    Optional<StallCause> own =
+        last.message().contains(NOT_APPENDED) ? damagedOnFollower(lag, last) : Optional.empty();
+    return own.or(() -> Optional.of(fetchFailed(lag, last)));
+  }
+
+  private Optional<StallCause> damagedOnFollower(Lag lag, Entry entry) {
+    Broker follower = lag.follower();
+    String name = lag.partition().toString();
+    var query =
+        new DamagedFiles.Query(
+            Broker.UNIT, follower.logDirectories().wanted(), Segments.ALL, name, QUERY_MILLIS);
+    return FileDamage.find(follower.name(), query, nodeQueries)
+        .map(
+            damage ->
+                StallCause.of(
+                    Effect.BLOCKS,
+                    follower.name(),
+                    FileDamage.CHECK,
+                    "has given up " + name + ", because " + damage.seen(),
+                    Advice.of(replacement(follower, name), AdviceStep.again()),
+                    entry.message()));
+  }
+
+  private static StallCause fetchFailed(Lag lag, Entry last) {
     Advice restart =
         Advice.of(
             AdviceStep.run("restart", "--only", Broker.NAME, "--limit", lag.follower().name()));
@@ -154,11 +181,10 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
                 + lag.leader().name()
                 + ", and test the network between them with 'groundwork check'.";
     String seen = lag.text() + ", and fails with " + last.exception();
-    return Optional.of(
-        new StallCause(
-            Effect.UNCERTAIN,
-            new Reason(lag.follower().name(), "", "fetch-failed", seen, next, last.message()),
-            null));
+    return new StallCause(
+        Effect.UNCERTAIN,
+        new Reason(lag.follower().name(), "", "fetch-failed", seen, next, last.message()),
+        null);
   }
 
   private static boolean isCorrupt(Entry entry) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.Answer.Setting;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.HostAnswer.LogEntries;
 import io.groundwork.agent.query.HostAnswer.LogEntries.Entry;
 import io.groundwork.agent.query.KafkaQuery;
@@ -31,6 +32,7 @@ class LaggingReplicasTest {
   private static final String CORRUPT = "org.apache.kafka.common.errors.CorruptRecordException: x";
 
   private final List<Entry> log = new ArrayList<>();
+  private DamagedFiles files = DamagedFiles.NONE;
   private List<Integer> inSync = List.of(0, 2);
   private Map<Integer, List<Setting>> settings = Map.of();
   private Map<String, String> topic = Map.of();
@@ -52,6 +54,10 @@ class LaggingReplicasTest {
                         "orders", 2, 0, all, inSync, List.of(), List.of(), List.of())));
           } else if (query instanceof ServiceQuery.Log) {
             return new LogEntries(host.equals("node2") ? log : List.of());
+          } else if (query instanceof DamagedFiles.Query search) {
+            return host.equals("node2") && "orders-2".equals(search.partition())
+                ? files
+                : DamagedFiles.NONE;
           }
           return query instanceof KafkaQuery.Settings
               ? new Answer.Settings(settings, Map.of())
@@ -110,6 +116,24 @@ class LaggingReplicasTest {
 
     assertThat(causes().get(0).reason().toString())
         .contains("OffsetsOutOfOrderException", "restart --only kafka --limit node2");
+  }
+
+  @Test
+  void aCutSegmentOfTheFollowerIsNamedAndBlocksUntilItsCopyIsReplaced() {
+    logged(
+        1,
+        9,
+        0,
+        "while processing data for partition orders-2 at offset 7",
+        "InvalidOffsetException");
+    var cut = new DamagedFiles.DamagedFile("/data/orders-2/7.log", "is cut short", List.of(), null);
+    files = new DamagedFiles(List.of(cut), List.of());
+
+    StallCause cause = causes().get(0);
+
+    assertThat(cause.effect()).isEqualTo(Effect.BLOCKS);
+    assertThat(cause.reason().toString())
+        .contains("/data/orders-2/7.log is cut short", "rebuild --host node2 --replica orders-2");
   }
 
   @Test
