@@ -7,6 +7,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.inventory.reference.SettingDescription;
 import io.groundwork.inventory.reference.SettingReference;
@@ -105,7 +106,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   private static Event event(SettingDescription setting) {
     String see = setting.onChange().see();
-    return new Event.SettingExplained(
+    return new ResultEvent.SettingExplained(
         setting.name(),
         setting.type(),
         setting.field().required(),

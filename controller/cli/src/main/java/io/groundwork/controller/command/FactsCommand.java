@@ -3,8 +3,8 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import picocli.CommandLine.Command;
 
 /** Gathers the facts of every host and shows them. */
@@ -30,7 +30,7 @@ public final class FactsCommand extends HostCommand {
         .facts()
         .forEach(
             (host, facts) -> {
-              context.report(new Event.FactsGathered(host, facts));
+              context.report(new ResultEvent.FactsGathered(host, facts));
               context.hostOutcomes().markComplete(host);
             });
   }

@@ -25,6 +25,7 @@ import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,7 +197,7 @@ public final class InstallCommand extends HostCommand {
       return List.of();
     }
     PlanEffects planEffects = new PlanEffects(plan, context.sessionPool(), Map.of());
-    Event.PlannedChanges changes =
+    ResultEvent.PlannedChanges changes =
         new PlanOverview(plan, planEffects, RestartTimes.of(context))
             .report(context.runInputs().events());
     CorrectedPasswords.report(plan, context.runInputs().events());

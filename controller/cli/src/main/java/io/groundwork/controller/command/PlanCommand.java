@@ -23,6 +23,7 @@ import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.PlanFile;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class PlanCommand extends HostCommand {
     List<String> unused = new ComponentRecords(context).announce(plan);
     if (out != null) {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());
-      events.add(new Event.PlanSaved(out.toString(), options.limit, options.only, random));
+      events.add(new ResultEvent.PlanSaved(out.toString(), options.limit, options.only, random));
     }
     new LiveCheckRunner(context).reportOverrides(plan);
     if (out == null) {

@@ -8,7 +8,7 @@ import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
-import io.groundwork.controller.report.Event.PlannedChanges;
+import io.groundwork.controller.report.ResultEvent.PlannedChanges;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

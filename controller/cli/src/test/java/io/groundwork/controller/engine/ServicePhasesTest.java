@@ -16,6 +16,7 @@ import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.Report.HostStates;
+import io.groundwork.controller.report.ResultEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -111,8 +112,8 @@ class ServicePhasesTest {
   void aDryRunShowsTheOrderOfRestartsAndLocksNothing() {
     runDry(new RestartCommand());
 
-    assertThat(scenario.events(Event.PlannedChanges.class))
-        .flatExtracting(Event.PlannedChanges::components)
+    assertThat(scenario.events(ResultEvent.PlannedChanges.class))
+        .flatExtracting(ResultEvent.PlannedChanges::components)
         .extracting(ComponentChange::text)
         .containsExactly(
             "keeper on a, b, c; one restart each, a first",

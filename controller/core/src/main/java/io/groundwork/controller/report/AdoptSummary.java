@@ -6,7 +6,7 @@ import io.groundwork.controller.report.Terminal.Style;
 final class AdoptSummary implements Summary {
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     if (runState.planDetails.isEmpty()) {
       return SummaryLine.nothing(runState, summary, "No inventory was written", style);
     }

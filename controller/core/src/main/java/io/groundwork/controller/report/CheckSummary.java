@@ -12,7 +12,7 @@ import java.util.Locale;
 final class CheckSummary implements Summary {
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     List<List<String>> rows =
         SharedAdvice.join(runState.findings).stream()
             .map(Event.Finding.class::cast)

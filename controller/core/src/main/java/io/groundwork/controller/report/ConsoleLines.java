@@ -32,7 +32,7 @@ final class ConsoleLines {
       return style.bad(Format.failure(e));
     } else if (event instanceof Event.ProblemFound e) {
       return Format.problem(e.problem());
-    } else if (event instanceof Event.PageWritten e) {
+    } else if (event instanceof ResultEvent.PageWritten e) {
       return Format.continued("Wrote " + e.file() + ", the report of " + e.run());
     }
     return detail == Detail.BRIEF ? null : told(event);
@@ -47,7 +47,7 @@ final class ConsoleLines {
       return finding(e);
     } else if (event instanceof Event.Note e) {
       return Format.joined(who(e.host()), e.component(), e.text());
-    } else if (event instanceof Event.PlannedChanges e) {
+    } else if (event instanceof ResultEvent.PlannedChanges e) {
       return String.join("\n", e.components().stream().map(this::change).toList());
     } else if (event instanceof Event.Diagnosis e && detail == Detail.ALL) {
       return "diagnosis of "

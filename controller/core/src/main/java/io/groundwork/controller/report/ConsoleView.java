@@ -62,7 +62,7 @@ final class ConsoleView implements EventView {
   @Override
   public synchronized void show(Event event) {
     runState.add(event);
-    if (event instanceof Event.Summary summary) {
+    if (event instanceof RunEvent.Summary summary) {
       phaseLines.completeAll();
       String end = LineWrap.wrap(this.summary.text(runState, summary, style), columns);
       print(area.clear() + release() + end);

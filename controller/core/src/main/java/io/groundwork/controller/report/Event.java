@@ -3,21 +3,34 @@ package io.groundwork.controller.report;
 import io.groundwork.agent.annotation.Json;
 import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.drift.Difference;
-import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Problem;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An event of a run. Console output, JSON output, the log and the exit code are all made from
  * events. The annotations set the names in JSON, which scripts depend on, and the masking.
  */
-public sealed interface Event {
+public sealed interface Event
+    permits RunEvent,
+        ResultEvent,
+        Event.ResourceDone,
+        Event.GateChecked,
+        Event.GateWaiting,
+        Event.Finding,
+        Event.ProblemFound,
+        Event.ClusterStatus,
+        Event.HostActivity,
+        Event.Progress,
+        Event.TimeSpent,
+        Event.Diagnosis,
+        Event.SupportFile,
+        Event.SupportBundleWritten,
+        Event.Endpoint,
+        Event.Note,
+        Event.PlanDetail,
+        Event.Failed {
 
   /** The result for one resource. */
   enum Outcome {
@@ -192,28 +205,12 @@ public sealed interface Event {
   @Json("status")
   record ClusterStatus(List<StatusLine> lines) implements Event {}
 
-  /** The facts of a host were gathered. */
-  @Json("facts")
-  record FactsGathered(@Unmasked String host, Facts facts) implements Event {}
-
   /** What a host is doing now. Shown in live lines and written to the log. */
   @Json(value = "doing", logOnly = true)
   record HostActivity(@Unmasked String host, @Json("what") String activity) implements Event {}
 
   /** The progress of a long activity on a host. Shown only in live lines. */
   record Progress(@Unmasked String host, String what) implements Event {}
-
-  /** The run has started. Always the first event. The log format has a version for its readers. */
-  @Json(value = "start", logOnly = true)
-  record RunStarted(int format, @Json(inline = true) RunInfo run) implements Event {
-    public RunStarted(RunInfo run) {
-      this(StoredFormat.CURRENT, run);
-    }
-  }
-
-  /** The inventory has been read. */
-  @Json(value = "inventory", logOnly = true)
-  record InventoryRead(@Unmasked String cluster) implements Event {}
 
   /**
    * An activity that took time has ended. Reports show it in the timeline.
@@ -273,19 +270,6 @@ public sealed interface Event {
   record PlanDetail(@Unmasked @Nullable String host, @Unmasked String component, String text)
       implements Event {}
 
-  /** The main changes of a plan, one for each component. */
-  @Json("changes")
-  record PlannedChanges(List<ComponentChange> components) implements Event {}
-
-  /** A plan to save, with the random values of the hosts from which it has made new ids. */
-  @Json("plan")
-  record PlanSaved(String file, List<String> limit, List<String> only, Map<String, String> random)
-      implements Event {}
-
-  /** The roles of a host. Sent once per host, for the table at the end. */
-  @Json(value = "host", logOnly = true)
-  record HostRoles(@Unmasked String host, @Unmasked List<String> roles) implements Event {}
-
   /**
    * Something went wrong. Exceptions carry this event, so that every error says the same: what
    * failed, why, and what to do next.
@@ -312,70 +296,4 @@ public sealed interface Event {
       this(host, what, why, advice.text(), exitCode, advice);
     }
   }
-
-  /**
-   * A past run, read from its log or from the history on a node.
-   *
-   * @param host the node whose history has the run; null for a log
-   * @param millis how long it took; null if unknown
-   * @param exit its exit code; null if the run did not end, or if a node reports it
-   * @param changed number of resources that were changed, or that a change was attempted for
-   */
-  @Json("run")
-  record PastRun(
-      @Unmasked @Nullable String host,
-      String run,
-      Instant began,
-      String who,
-      String command,
-      String cluster,
-      String version,
-      @Nullable Long millis,
-      @Nullable Integer exit,
-      int changed,
-      String result)
-      implements Event {}
-
-  /** A difference between two runs, in a time, change, gate or finding. A value may be empty. */
-  @Json("difference")
-  record RunsDiffer(
-      @Unmasked @Nullable String host, String kind, String what, String first, String second)
-      implements Event {}
-
-  /** The HTML page of a run was written. */
-  @Json("report")
-  record PageWritten(String run, String file) implements Event {}
-
-  /** A setting, as {@code explain} describes it. */
-  @Json("setting")
-  record SettingExplained(
-      @Unmasked String name,
-      @Unmasked String type,
-      boolean required,
-      boolean hostOnly,
-      @Json("default") @Unmasked @Nullable String defaultValue,
-      @Unmasked @Nullable String computedDefault,
-      @Unmasked String meaning,
-      OnChange.Effect effect,
-      @Unmasked List<String> restarts,
-      @Unmasked String change,
-      @Unmasked @Nullable String see)
-      implements Event {}
-
-  /** The totals of the run. Always the last event. */
-  @Json("summary")
-  record Summary(
-      int hosts,
-      @Json("same") int unchanged,
-      int changed,
-      int wouldChange,
-      @Json("stuck") int failed,
-      @Json("whole") @Unmasked List<String> completeHosts,
-      @Json("partial") @Unmasked List<String> partialHosts,
-      @Json("untouched") @Unmasked List<String> unchangedHosts,
-      @Json("unreachable") @Unmasked List<String> unreachableHosts,
-      int warnings,
-      @Json("exit") int exitCode,
-      long millis)
-      implements Event {}
 }

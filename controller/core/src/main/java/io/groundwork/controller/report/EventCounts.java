@@ -51,8 +51,8 @@ final class EventCounts {
     return exit.code();
   }
 
-  Event.Summary summary(Report.HostStates hostStates, long millis) {
-    return new Event.Summary(
+  RunEvent.Summary summary(Report.HostStates hostStates, long millis) {
+    return new RunEvent.Summary(
         hostStates.total(),
         same,
         changed,

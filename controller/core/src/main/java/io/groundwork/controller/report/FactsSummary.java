@@ -9,7 +9,7 @@ import java.util.Map;
 final class FactsSummary implements Summary {
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     if (runState.facts.isEmpty() && summary.exitCode() != ExitCodes.DONE) {
       return SummaryLine.nothing(runState, summary, "No facts were gathered", style);
     }
@@ -30,7 +30,7 @@ final class FactsSummary implements Summary {
             runState, summary, Format.count(rows.size(), "host") + " queried", style);
   }
 
-  private static List<String> row(Event.FactsGathered event) {
+  private static List<String> row(ResultEvent.FactsGathered event) {
     Facts facts = event.facts();
     Map<String, String> os = facts.os();
     return List.of(

@@ -18,7 +18,7 @@ final class HistorySummary implements Summary {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     boolean nodes = runState.pasts.stream().anyMatch(past -> past.host() != null);
     List<String> heads = new ArrayList<>(List.of("run", "started", "user", "command", "cluster"));
     heads.addAll(nodes ? List.of("changed", "result") : List.of("changed", "duration", "result"));
@@ -38,7 +38,7 @@ final class HistorySummary implements Summary {
 
   private static String differences(RunState runState) {
     List<List<String>> rows = new ArrayList<>();
-    for (Event.RunsDiffer e : runState.differences) {
+    for (ResultEvent.RunsDiffer e : runState.differences) {
       String host = e.host() == null ? "cluster" : e.host();
       rows.add(List.of(e.kind(), host, e.what(), e.first(), e.second()));
     }
@@ -47,7 +47,7 @@ final class HistorySummary implements Summary {
 
   private static List<List<String>> logs(RunState runState) {
     List<List<String>> rows = new ArrayList<>();
-    for (Event.PastRun past : runState.pasts) {
+    for (ResultEvent.PastRun past : runState.pasts) {
       List<String> row = head(past);
       row.add(String.valueOf(past.changed()));
       row.add(past.millis() == null ? "" : Format.time(past.millis()));
@@ -58,9 +58,9 @@ final class HistorySummary implements Summary {
   }
 
   private static List<List<String>> nodes(RunState runState) {
-    Map<String, List<Event.PastRun>> runs = new LinkedHashMap<>();
+    Map<String, List<ResultEvent.PastRun>> runs = new LinkedHashMap<>();
     runState.pasts.stream()
-        .sorted(java.util.Comparator.comparing(Event.PastRun::run))
+        .sorted(java.util.Comparator.comparing(ResultEvent.PastRun::run))
         .forEach(past -> runs.computeIfAbsent(past.run(), run -> new ArrayList<>()).add(past));
     List<List<String>> rows = new ArrayList<>();
     runs.values()
@@ -75,14 +75,14 @@ final class HistorySummary implements Summary {
               List<String> results = new ArrayList<>();
               hosts.forEach((result, of) -> results.add(String.join(", ", of) + ": " + result));
               List<String> row = head(told.get(0));
-              row.add(String.valueOf(told.stream().mapToInt(Event.PastRun::changed).sum()));
+              row.add(String.valueOf(told.stream().mapToInt(ResultEvent.PastRun::changed).sum()));
               row.add(String.join("; ", results));
               rows.add(row);
             });
     return rows;
   }
 
-  private static List<String> head(Event.PastRun past) {
+  private static List<String> head(ResultEvent.PastRun past) {
     return new ArrayList<>(
         List.of(
             past.run(),

@@ -80,7 +80,7 @@ public final class PlanFile implements EventView {
    *
    * @return a failure if the file could not be written
    */
-  Optional<Event> save(Event.Summary summary) {
+  Optional<Event> save(RunEvent.Summary summary) {
     if (summary.exitCode() != ExitCodes.DONE && summary.exitCode() != ExitCodes.WOULD_CHANGE) {
       return Optional.empty();
     }

@@ -33,7 +33,7 @@ final class PlanSummary implements Summary {
   }
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     StringBuilder out = new StringBuilder();
     runState.plannedChanges.forEach(
         change -> out.append(style.strong(Format.continued(change.text()))).append('\n'));
@@ -59,7 +59,7 @@ final class PlanSummary implements Summary {
     }
   }
 
-  private String result(RunState runState, Event.Summary summary, Style style) {
+  private String result(RunState runState, RunEvent.Summary summary, Style style) {
     boolean isComplete =
         summary.exitCode() == ExitCodes.DONE || summary.exitCode() == ExitCodes.WOULD_CHANGE;
     if (!isComplete && summary.unchanged() + summary.wouldChange() == 0) {
@@ -70,7 +70,7 @@ final class PlanSummary implements Summary {
             ? "Nothing to change: " + summary.unchanged() + " unchanged"
             : summary.wouldChange() + " to change, " + summary.unchanged() + " unchanged";
     String saved = "";
-    for (Event.PlanSaved plan : runState.savedPlans) {
+    for (ResultEvent.PlanSaved plan : runState.savedPlans) {
       saved +=
           isComplete
               ? "Saved. To apply exactly this: groundwork install " + plan.file() + "\n"

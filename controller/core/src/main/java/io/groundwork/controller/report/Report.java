@@ -14,7 +14,7 @@ public final class Report implements EventSink, AutoCloseable {
   private final List<EventView> views;
   private final EventCounts eventCounts;
   private final long startedNanos;
-  private final Function<Event.Summary, Optional<Event>> atEnd;
+  private final Function<RunEvent.Summary, Optional<Event>> atEnd;
   private EventMasker eventMasker = new EventMasker(UnaryOperator.identity());
   private boolean over;
 
@@ -28,7 +28,7 @@ public final class Report implements EventSink, AutoCloseable {
    */
   Report(
       List<EventView> views,
-      Function<Event.Summary, Optional<Event>> atEnd,
+      Function<RunEvent.Summary, Optional<Event>> atEnd,
       int driftExit,
       long startedNanos) {
     this.views = List.copyOf(views);
@@ -73,7 +73,7 @@ public final class Report implements EventSink, AutoCloseable {
     return eventCounts.exit();
   }
 
-  private Event.Summary summary(HostStates hostStates) {
+  private RunEvent.Summary summary(HostStates hostStates) {
     return eventCounts.summary(hostStates, (System.nanoTime() - startedNanos) / 1_000_000);
   }
 

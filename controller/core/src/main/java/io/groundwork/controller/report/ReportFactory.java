@@ -106,7 +106,7 @@ public final class ReportFactory {
             ? new JsonView(out, new EventJson(Clock.systemUTC(), false))
             : console(commandKind, outputOptions, out));
     RunLogWriter.open(log, commandKind, run.id()).ifPresent(views::add);
-    Function<Event.Summary, Optional<Event>> atEnd = summary -> Optional.empty();
+    Function<RunEvent.Summary, Optional<Event>> atEnd = summary -> Optional.empty();
     if (ARCHIVED.contains(commandKind)) {
       SupportBundle supportBundle = new SupportBundle(log.resolve(run.id() + ".tar.gz"));
       views.add(supportBundle);
@@ -118,7 +118,7 @@ public final class ReportFactory {
     }
     int drift = isPlan(commandKind) ? ExitCodes.WOULD_CHANGE : ExitCodes.FAILED;
     Report report = new Report(views, atEnd, drift, startedNanos);
-    report.add(new Event.RunStarted(run));
+    report.add(new RunEvent.RunStarted(run));
     return report;
   }
 
@@ -217,7 +217,7 @@ public final class ReportFactory {
 
     @Override
     public void show(Event event) {
-      if (event instanceof Event.Summary) {
+      if (event instanceof RunEvent.Summary) {
         clock.shutdownNow();
       }
       view.show(event);
@@ -234,7 +234,7 @@ public final class ReportFactory {
   static final class ValidateSummary implements Summary {
 
     @Override
-    public String text(RunState runState, Event.Summary summary, Style style) {
+    public String text(RunState runState, RunEvent.Summary summary, Style style) {
       String warnings =
           summary.warnings() == 0 ? "" : ", " + Format.count(summary.warnings(), "warning");
       if (summary.exitCode() == ExitCodes.DONE) {

@@ -52,11 +52,11 @@ final class RunState {
   final List<Event.Note> notes = new ArrayList<>();
   final List<Event.PlanDetail> planDetails = new ArrayList<>();
   final List<ComponentChange> plannedChanges = new ArrayList<>();
-  final List<Event.PlanSaved> savedPlans = new ArrayList<>();
-  final List<Event.FactsGathered> facts = new ArrayList<>();
+  final List<ResultEvent.PlanSaved> savedPlans = new ArrayList<>();
+  final List<ResultEvent.FactsGathered> facts = new ArrayList<>();
   final List<StatusLine> status = new ArrayList<>();
-  final List<Event.PastRun> pasts = new ArrayList<>();
-  final List<Event.RunsDiffer> differences = new ArrayList<>();
+  final List<ResultEvent.PastRun> pasts = new ArrayList<>();
+  final List<ResultEvent.RunsDiffer> differences = new ArrayList<>();
   final List<Event.SupportBundleWritten> archives = new ArrayList<>();
   final List<Event.Failed> failures = new ArrayList<>();
   int inventoryErrors;
@@ -67,7 +67,7 @@ final class RunState {
   }
 
   void add(Event event) {
-    if (event instanceof Event.HostRoles e) {
+    if (event instanceof RunEvent.HostRoles e) {
       row(e.host());
     } else if (event instanceof Event.HostActivity e) {
       begin(row(e.host()), e.activity());
@@ -97,17 +97,17 @@ final class RunState {
       notes.add(e);
     } else if (event instanceof Event.PlanDetail e) {
       planDetails.add(e);
-    } else if (event instanceof Event.PlannedChanges e) {
+    } else if (event instanceof ResultEvent.PlannedChanges e) {
       plannedChanges.addAll(e.components());
-    } else if (event instanceof Event.PlanSaved e) {
+    } else if (event instanceof ResultEvent.PlanSaved e) {
       savedPlans.add(e);
-    } else if (event instanceof Event.FactsGathered e) {
+    } else if (event instanceof ResultEvent.FactsGathered e) {
       facts.add(e);
     } else if (event instanceof Event.ClusterStatus e) {
       status.addAll(e.lines());
-    } else if (event instanceof Event.PastRun e) {
+    } else if (event instanceof ResultEvent.PastRun e) {
       pasts.add(e);
-    } else if (event instanceof Event.RunsDiffer e) {
+    } else if (event instanceof ResultEvent.RunsDiffer e) {
       differences.add(e);
     } else if (event instanceof Event.SupportBundleWritten e) {
       archives.add(e);

@@ -30,7 +30,7 @@ final class RunSummary implements Summary {
   }
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     StringBuilder out = new StringBuilder();
     if (summary.exitCode() == ExitCodes.DONE) {
       passedGates(runState)
@@ -75,7 +75,7 @@ final class RunSummary implements Summary {
     return (int) verdicts.values().stream().filter("pass"::equals).count();
   }
 
-  private String verdict(RunState runState, Event.Summary s, Style style) {
+  private String verdict(RunState runState, RunEvent.Summary s, Style style) {
     int passed = countPassed(runState);
     String counts =
         String.join(
@@ -105,7 +105,7 @@ final class RunSummary implements Summary {
   }
 
   /** Checks whether the only problem is that some hosts could not be reached. */
-  private static boolean isCompleteElsewhere(Event.Summary s) {
+  private static boolean isCompleteElsewhere(RunEvent.Summary s) {
     return s.exitCode() == ExitCodes.UNREACHABLE
         && s.failed() == 0
         && !s.completeHosts().isEmpty()
@@ -140,7 +140,7 @@ final class RunSummary implements Summary {
         + (explained ? "see above what to fix first" : "'groundwork install' fixes them");
   }
 
-  private static String names(RunState runState, Event.Summary s) {
+  private static String names(RunState runState, RunEvent.Summary s) {
     return SummaryLine.unreachable(runState, s)
         + name("partial", s.partialHosts())
         + name("untouched", s.unchangedHosts())

@@ -17,7 +17,7 @@ final class StatusSummary implements Summary {
   }
 
   @Override
-  public String text(RunState runState, Event.Summary summary, Style style) {
+  public String text(RunState runState, RunEvent.Summary summary, Style style) {
     if (runState.status.isEmpty()) {
       return SummaryLine.nothing(runState, summary, "No status", style);
     }

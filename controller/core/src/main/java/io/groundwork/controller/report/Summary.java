@@ -8,5 +8,5 @@ import io.groundwork.controller.report.Terminal.Style;
  */
 @FunctionalInterface
 interface Summary {
-  String text(RunState runState, Event.Summary summary, Style style);
+  String text(RunState runState, RunEvent.Summary summary, Style style);
 }

@@ -13,7 +13,7 @@ final class SummaryLine {
 
   private SummaryLine() {}
 
-  static String line(RunState runState, Event.Summary summary, String text, Style style) {
+  static String line(RunState runState, RunEvent.Summary summary, String text, Style style) {
     if (summary.exitCode() == ExitCodes.DONE) {
       return style.good(text + ", " + Format.time(summary.millis())) + "\n";
     }
@@ -27,7 +27,7 @@ final class SummaryLine {
    *
    * @param text what was not done: {@code Nothing was checked}
    */
-  static String nothing(RunState runState, Event.Summary summary, String text, Style style) {
+  static String nothing(RunState runState, RunEvent.Summary summary, String text, Style style) {
     return line(runState, summary, text + failed(runState, summary), style);
   }
 
@@ -35,7 +35,7 @@ final class SummaryLine {
    * Returns what prevented the command from working, as the continuation of a sentence; empty if
    * unknown.
    */
-  static String failed(RunState runState, Event.Summary summary) {
+  static String failed(RunState runState, RunEvent.Summary summary) {
     if (runState.inventoryErrors > 0) {
       return ": " + Format.count(runState.inventoryErrors, "error") + " in the inventory";
     }
@@ -61,7 +61,7 @@ final class SummaryLine {
   }
 
   /** Returns the hosts without a connection, grouped by reason: unreachable, host key unknown. */
-  static String unreachable(RunState runState, Event.Summary summary) {
+  static String unreachable(RunState runState, RunEvent.Summary summary) {
     Map<String, List<String>> hosts = new LinkedHashMap<>();
     for (String host : summary.unreachableHosts()) {
       hosts.computeIfAbsent(whyUnreachable(runState, host), why -> new ArrayList<>()).add(host);

@@ -59,7 +59,7 @@ final class SupportBundle implements EventView {
    * @return the event with its path; empty if none was needed, or if it could not be written, which
    *     is reported on stderr
    */
-  Optional<Event> close(Event.Summary summary) {
+  Optional<Event> close(RunEvent.Summary summary) {
     boolean failed =
         summary.exitCode() == ExitCodes.FAILED
             || summary.exitCode() == ExitCodes.UNREACHABLE

@@ -78,8 +78,7 @@ class EventJsonTest {
 
   @Test
   void everyTypeOfEventIsTested() {
-    assertThat(events(text -> text).stream().map(Object::getClass))
-        .contains(Event.class.getPermittedSubclasses());
+    assertThat(events(text -> text).stream().map(Object::getClass)).contains(EventTypes.all());
   }
 
   private static String lines(List<Event> events, boolean log) {
@@ -112,7 +111,7 @@ class EventJsonTest {
     String host = t.apply("node1");
     String component = t.apply("kafka");
     return List.of(
-        new Event.RunStarted(
+        new RunEvent.RunStarted(
             new RunInfo(
                 t.apply("20260504-120000-install-7"),
                 TIME,
@@ -123,7 +122,7 @@ class EventJsonTest {
                 7,
                 t.apply("1.2"),
                 t.apply("/h/hosts.yaml"))),
-        new Event.InventoryRead(t.apply("lab")),
+        new RunEvent.InventoryRead(t.apply("lab")),
         new Event.ProblemFound(
             new Problem(
                 Path.of("hosts.yaml"),
@@ -132,10 +131,10 @@ class EventJsonTest {
                 Severity.WARNING,
                 t.apply("unknown role"),
                 t.apply("zookeeper"))),
-        new Event.HostRoles(host, List.of(t.apply("zookeeper"), component)),
+        new RunEvent.HostRoles(host, List.of(t.apply("zookeeper"), component)),
         new Event.HostActivity(host, t.apply("connecting")),
         new Event.Progress(host, t.apply("sending x: 5 %")),
-        new Event.FactsGathered(host, facts(t)),
+        new ResultEvent.FactsGathered(host, facts(t)),
         new Event.ClusterStatus(
             List.of(
                 new StatusLine(
@@ -173,7 +172,7 @@ class EventJsonTest {
         new Event.Endpoint(component, t.apply("node1:9092")),
         new Event.Note(host, component, t.apply("restarts last")),
         new Event.PlanDetail(host, component, t.apply("kafka.service restarts")),
-        new Event.PlannedChanges(
+        new ResultEvent.PlannedChanges(
             List.of(
                 new ComponentChange(
                     component,
@@ -184,14 +183,14 @@ class EventJsonTest {
                     List.of(host),
                     true,
                     60))),
-        new Event.PlanSaved(
+        new ResultEvent.PlanSaved(
             t.apply("upgrade.plan"),
             List.of(host),
             List.of(component),
             Map.of(t.apply("node1"), t.apply("5f0c"))),
         new Event.Failed(
             host, t.apply("unreachable"), t.apply("no route"), t.apply("Check the address."), 4),
-        new Event.PastRun(
+        new ResultEvent.PastRun(
             host,
             t.apply("20260504-120000-install-7"),
             TIME.truncatedTo(ChronoUnit.MILLIS),
@@ -203,10 +202,10 @@ class EventJsonTest {
             3,
             12,
             t.apply("failed (exit 3)")),
-        new Event.RunsDiffer(
+        new ResultEvent.RunsDiffer(
             host, t.apply("time"), t.apply("unpacking"), t.apply("1 s"), t.apply("2 s")),
-        new Event.PageWritten(t.apply("20260504-120000-install-7"), t.apply("/h/run.html")),
-        new Event.SettingExplained(
+        new ResultEvent.PageWritten(t.apply("20260504-120000-install-7"), t.apply("/h/run.html")),
+        new ResultEvent.SettingExplained(
             "kafka.heap",
             "size",
             false,
@@ -218,7 +217,7 @@ class EventJsonTest {
             List.of("kafka"),
             "Restarts kafka.",
             "docs/README.md"),
-        new Event.Summary(
+        new RunEvent.Summary(
             8,
             1,
             2,
@@ -284,16 +283,16 @@ class EventJsonTest {
     return List.of(
         new Event.ProblemFound(
             new Problem(Path.of("hosts.yaml"), 0, 0, Severity.ERROR, "cannot be read", null)),
-        new Event.HostRoles("node1", List.of()),
-        new Event.FactsGathered("node1", Facts.NONE),
+        new RunEvent.HostRoles("node1", List.of()),
+        new ResultEvent.FactsGathered("node1", Facts.NONE),
         new Event.TimeSpent(null, Kind.PREPARE, "", "", 0, 0),
         new Event.Finding(null, "clock", Level.PASS, "", "", "", false),
         new Event.ResourceDone("node1", "kafka", "", "", Outcome.SAME, List.of(), 0, null),
         new Event.GateChecked(null, "kafka", "registered", "not-yet", "", 0),
         new Event.Note(null, "", ""),
         new Event.Failed(null, "", "", "", 1),
-        new Event.PastRun(null, "", Instant.EPOCH, "", "", "", "", null, null, 0, ""),
-        new Event.RunsDiffer(null, "gate", "", "", ""),
-        new Event.Summary(0, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of(), 0, 0, 0));
+        new ResultEvent.PastRun(null, "", Instant.EPOCH, "", "", "", "", null, null, 0, ""),
+        new ResultEvent.RunsDiffer(null, "gate", "", "", ""),
+        new RunEvent.Summary(0, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of(), 0, 0, 0));
   }
 }

@@ -40,7 +40,7 @@ class HostileTextTest {
 
   /** Events that contain no text from a node. */
   private static final Set<Class<?>> LOCAL =
-      Set.of(Event.Summary.class, Event.SupportBundleWritten.class, Event.HostRoles.class);
+      Set.of(RunEvent.Summary.class, Event.SupportBundleWritten.class, RunEvent.HostRoles.class);
 
   static Stream<Summary> summaries() {
     return Stream.of(
@@ -84,7 +84,7 @@ class HostileTextTest {
             NO_WRAPPING,
             24);
     try (Report report = new Report(List.of(view), 3, System.nanoTime())) {
-      for (Class<?> type : Event.class.getPermittedSubclasses()) {
+      for (Class<?> type : EventTypes.all()) {
         if (!LOCAL.contains(type)) {
           report.add((Event) filler.fill(type));
         }

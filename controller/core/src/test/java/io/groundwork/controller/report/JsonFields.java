@@ -18,7 +18,7 @@ public final class JsonFields {
   /** Returns lines such as {@code summary.whole[] text} and {@code finding.level = error}. */
   public static Set<String> all() {
     JsonFields fields = new JsonFields();
-    for (Class<?> event : Event.class.getPermittedSubclasses()) {
+    for (Class<?> event : EventTypes.all()) {
       if (RecordFields.of(event).json() != null) {
         fields.addFields(RecordFields.of(event).json().value(), event);
       }

@@ -28,7 +28,7 @@ class ReportTest {
   }
 
   private static void addEvents(Report report) {
-    report.add(new Event.HostRoles("node1", List.of("kafka")));
+    report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
     report.add(new Event.HostActivity("node1", "connecting"));
     report.add(
         new Event.ResourceDone(
@@ -272,7 +272,7 @@ class ReportTest {
   @Test
   void reasonsWithTheSameAdviceAreOneLineAtTheEnd() {
     try (Report report = console.open(false, new RunSummary())) {
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
       for (String host : List.of("node2", "node1")) {
         Reason reason =
             new Reason(host, "inactive", "unit-stopped", "it was stopped", "Start it.", "");
@@ -287,8 +287,8 @@ class ReportTest {
   @Test
   void theResultNamesHostsThatCouldNotBeReachedWithTheirReason() {
     try (Report report = console.open(false, new RunSummary())) {
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
-      report.add(new Event.HostRoles("node2", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node2", List.of("kafka")));
       report.add(failed("node2", "host key unknown", "it presented SHA256:b"));
       report.finish(new HostStates(2, List.of("node1"), List.of(), List.of(), List.of("node2")));
     }

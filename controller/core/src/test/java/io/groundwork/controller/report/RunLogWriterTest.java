@@ -43,8 +43,8 @@ class RunLogWriterTest {
     try (Report report =
         ReportFactory.open(commandKind, run, outputOptions, stdout, runs, System.nanoTime())) {
       report.mask(text -> text.replace("hunter22", "********"));
-      report.add(new Event.InventoryRead("lab"));
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.InventoryRead("lab"));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
       report.add(new Event.HostActivity("node1", "connecting"));
       report.add(new Event.Progress("node1", "sending x: 5 %"));
       report.add(
@@ -70,11 +70,11 @@ class RunLogWriterTest {
     try (EventView log = RunLogWriter.open(runs, CommandKind.INSTALL, "stopped").orElseThrow()) {
       Thread.currentThread().interrupt();
       try {
-        log.show(new Event.InventoryRead("during"));
+        log.show(new RunEvent.InventoryRead("during"));
       } finally {
         Thread.interrupted();
       }
-      log.show(new Event.InventoryRead("after"));
+      log.show(new RunEvent.InventoryRead("after"));
     }
 
     assertThat(runs.resolve("stopped.jsonl")).content().containsSubsequence("during", "after");

@@ -21,7 +21,7 @@ class SummaryTest {
   @Test
   void withoutGatesNothingIsCalledVerified() {
     try (Report report = console.open(false, new RunSummary())) {
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
       report.finish(new HostStates(1, List.of("node1"), List.of(), List.of(), List.of()));
     }
     assertThat(console.out.toString().lines())
@@ -59,8 +59,8 @@ class SummaryTest {
   @Test
   void pastRunsFitANarrowTerminalWithTheirFullIds() {
     String id = "20260504-120000-install-21394";
-    Event.PastRun run =
-        new Event.PastRun(
+    ResultEvent.PastRun run =
+        new ResultEvent.PastRun(
             null,
             id,
             Instant.parse("2026-05-04T12:00:00Z"),
@@ -76,7 +76,7 @@ class SummaryTest {
     runState.add(run);
     String before = System.setProperty("groundwork.columns", "80");
     try {
-      Event.Summary summary = new EventCounts(new ExitCodes(3)).summary(HostStates.of(0), 1);
+      RunEvent.Summary summary = new EventCounts(new ExitCodes(3)).summary(HostStates.of(0), 1);
       assertThat(new HistorySummary().text(runState, summary, new Style(false)).lines())
           .allMatch(line -> line.length() <= 80)
           .first()
@@ -94,7 +94,7 @@ class SummaryTest {
   @Test
   void aDifferenceWithAKnownCauseIsNotLeftToInstall() {
     try (Report report = console.open(false, new RunSummary())) {
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
       report.add(wouldChange(new Difference("running", "", "running")));
       report.add(
           new Event.Finding("node1", "data-place", Level.ERROR, "0 MiB free", "w", "d", false));
@@ -111,7 +111,7 @@ class SummaryTest {
     List<String> order = List.of("node2", "node1", "node3");
     try (Report report = console.open(false, new PlanSummary(false))) {
       report.add(
-          new Event.PlannedChanges(
+          new ResultEvent.PlannedChanges(
               List.of(
                   new ComponentChange(
                       "kafka", "3.9.1", "3.9.2", hosts, List.of(), order, true, 118))));
@@ -218,7 +218,7 @@ class SummaryTest {
   @Test
   void verifyNamesTheDifferingHostsAndTheNextStep() {
     try (Report report = console.open(false, new RunSummary())) {
-      report.add(new Event.HostRoles("node1", List.of("kafka")));
+      report.add(new RunEvent.HostRoles("node1", List.of("kafka")));
       report.add(wouldChange(new Difference("content", "one\n", "two\n")));
       report.finish(HostStates.of(1));
     }

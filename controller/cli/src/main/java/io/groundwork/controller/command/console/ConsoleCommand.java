@@ -7,6 +7,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.report.history.RunLogs;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ public final class ConsoleCommand implements Callable<Integer> {
       String verdict = operation.write(file);
       announce(
           context,
-          new Event.PageWritten(context.runInputs().runInfo().id(), file.toString()),
+          new ResultEvent.PageWritten(context.runInputs().runInfo().id(), file.toString()),
           "Wrote " + file + ". " + verdict);
     }
   }

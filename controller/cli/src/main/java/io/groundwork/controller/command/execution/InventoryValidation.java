@@ -5,6 +5,7 @@ import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
+import io.groundwork.controller.report.RunEvent;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
@@ -45,7 +46,7 @@ final class InventoryValidation {
     Inventory draft = result.draft();
     if (draft != null) {
       report.mask(InventorySecrets.mask(draft));
-      report.add(new Event.InventoryRead(draft.cluster()));
+      report.add(new RunEvent.InventoryRead(draft.cluster()));
       for (Component component : componentRegistry.components().values()) {
         component.validate(
             draft, ignored.isEmpty() ? result.checks() : new Without(ignored, result.checks()));

@@ -15,6 +15,7 @@ import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.history.RunComparison;
 import io.groundwork.controller.report.history.RunLog;
 import io.groundwork.controller.report.history.RunLogs;
@@ -155,7 +156,7 @@ public final class HistoryCommand implements Callable<Integer> {
       int exit = log.exit();
       result = ExitCodes.word(exit) + (exit == 0 ? "" : " (exit " + exit + ")");
     }
-    return new Event.PastRun(
+    return new ResultEvent.PastRun(
         null,
         log.id(),
         log.began().truncatedTo(ChronoUnit.MILLIS),
@@ -210,7 +211,7 @@ public final class HistoryCommand implements Callable<Integer> {
       } else if (result.isEmpty()) {
         result = "lost the connection to Groundwork";
       }
-      return new Event.PastRun(
+      return new ResultEvent.PastRun(
           host,
           note.run(),
           Instant.ofEpochMilli(note.began()),

@@ -6,6 +6,7 @@ import io.groundwork.controller.command.execution.LocalDirectories;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.history.RunComparison;
 import io.groundwork.controller.report.history.RunLog;
 import io.groundwork.controller.report.history.RunLogs;
@@ -88,7 +89,7 @@ public final class ReportCommand implements Callable<Integer> {
     Path log = runLogs.find(run);
     RunLog read = RunLog.read(log);
     Path written = HtmlFile.write(file, read.id(), RunPage.render(read, runLogs.beside(log)));
-    return new Event.PageWritten(read.id(), written.toString());
+    return new ResultEvent.PageWritten(read.id(), written.toString());
   }
 
   private Event two() throws IOException {
@@ -101,7 +102,7 @@ public final class ReportCommand implements Callable<Integer> {
     RunComparison comparison = RunsToCompare.of(compared);
     String both = comparison.first().id() + "-and-" + comparison.second().id();
     Path written = HtmlFile.write(file, both, ComparePage.render(comparison));
-    return new Event.PageWritten(both, written.toString());
+    return new ResultEvent.PageWritten(both, written.toString());
   }
 
   /** Writes an HTML page to a file. */

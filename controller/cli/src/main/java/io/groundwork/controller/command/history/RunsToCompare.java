@@ -2,6 +2,7 @@ package io.groundwork.controller.command.history;
 
 import io.groundwork.controller.command.execution.LocalDirectories;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.history.RunComparison;
 import io.groundwork.controller.report.history.RunLog;
 import io.groundwork.controller.report.history.RunLogs;
@@ -32,13 +33,13 @@ final class RunsToCompare {
     for (RunComparison.Time time : comparison.times()) {
       String what = time.kind() + ": " + time.what();
       events.add(
-          new Event.RunsDiffer(
+          new ResultEvent.RunsDiffer(
               host(time.host()), "time", what, time(time.first()), time(time.second())));
     }
     comparison.changes().forEach(only -> events.add(only("change", "changed", only)));
     for (RunComparison.Gate gate : comparison.gates()) {
       events.add(
-          new Event.RunsDiffer(
+          new ResultEvent.RunsDiffer(
               host(gate.host()), "gate", gate.name(), gate.first(), gate.second()));
     }
     comparison.findings().forEach(only -> events.add(only("finding", "found", only)));
@@ -46,7 +47,7 @@ final class RunsToCompare {
   }
 
   private static Event only(String kind, String word, RunComparison.Only only) {
-    return new Event.RunsDiffer(
+    return new ResultEvent.RunsDiffer(
         host(only.host()),
         kind,
         only.what(),

@@ -8,7 +8,7 @@ import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.ComponentChange;
-import io.groundwork.controller.report.Event.PlannedChanges;
+import io.groundwork.controller.report.ResultEvent.PlannedChanges;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -22,6 +22,7 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.report.RunEvent;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
@@ -78,7 +79,7 @@ final class GatherFacts {
     HostExecutor executor = context.executor();
     List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
     for (Host host : runInputs.inventory().hosts().values()) {
-      runInputs.events().add(new Event.HostRoles(host.name(), host.roles()));
+      runInputs.events().add(new RunEvent.HostRoles(host.name(), host.roles()));
       arrivals.add(executor.start(() -> executor.runWithHostLimit(() -> arrive(host))));
     }
     context.cancellation().onCancel(() -> arrivals.forEach(arrival -> arrival.cancel(true)));

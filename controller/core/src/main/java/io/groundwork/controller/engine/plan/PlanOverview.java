@@ -11,6 +11,7 @@ import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.EventSink;
 import io.groundwork.controller.report.Format;
+import io.groundwork.controller.report.ResultEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +42,8 @@ public final class PlanOverview {
   /**
    * Reports the changes, then the rounds of clusters that restart in groups. Returns the changes.
    */
-  public Event.PlannedChanges report(EventSink events) {
-    Event.PlannedChanges changes = changes();
+  public ResultEvent.PlannedChanges report(EventSink events) {
+    ResultEvent.PlannedChanges changes = changes();
     events.add(changes);
     plan.phaseList().phases().stream().flatMap(this::rounds).distinct().forEach(events::add);
     return changes;
@@ -64,7 +65,7 @@ public final class PlanOverview {
   }
 
   /** Returns the changes in the order of the run; without components that stay as they are. */
-  private Event.PlannedChanges changes() {
+  private ResultEvent.PlannedChanges changes() {
     Map<String, List<Phase>> phases = new LinkedHashMap<>();
     for (Phase phase : plan.phaseList().phases()) {
       phases.computeIfAbsent(phase.component(), name -> new ArrayList<>()).add(phase);
@@ -77,7 +78,7 @@ public final class PlanOverview {
             changes.add(change(component, all, items));
           }
         });
-    return new Event.PlannedChanges(changes);
+    return new ResultEvent.PlannedChanges(changes);
   }
 
   private List<Item> items(String component) {

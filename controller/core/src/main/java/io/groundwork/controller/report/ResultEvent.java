@@ -1,0 +1,75 @@
+package io.groundwork.controller.report;
+
+import io.groundwork.agent.annotation.Json;
+import io.groundwork.agent.annotation.Unmasked;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.inventory.OnChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a command that only reads has found or written. */
+public sealed interface ResultEvent extends Event {
+  /** The facts of a host were gathered. */
+  @Json("facts")
+  record FactsGathered(@Unmasked String host, Facts facts) implements ResultEvent {}
+
+  /** The main changes of a plan, one for each component. */
+  @Json("changes")
+  record PlannedChanges(List<ComponentChange> components) implements ResultEvent {}
+
+  /** A plan to save, with the random values of the hosts from which it has made new ids. */
+  @Json("plan")
+  record PlanSaved(String file, List<String> limit, List<String> only, Map<String, String> random)
+      implements ResultEvent {}
+
+  /**
+   * A past run, read from its log or from the history on a node.
+   *
+   * @param host the node whose history has the run; null for a log
+   * @param millis how long it took; null if unknown
+   * @param exit its exit code; null if the run did not end, or if a node reports it
+   * @param changed number of resources that were changed, or that a change was attempted for
+   */
+  @Json("run")
+  record PastRun(
+      @Unmasked @Nullable String host,
+      String run,
+      Instant began,
+      String who,
+      String command,
+      String cluster,
+      String version,
+      @Nullable Long millis,
+      @Nullable Integer exit,
+      int changed,
+      String result)
+      implements ResultEvent {}
+
+  /** A difference between two runs, in a time, change, gate or finding. A value may be empty. */
+  @Json("difference")
+  record RunsDiffer(
+      @Unmasked @Nullable String host, String kind, String what, String first, String second)
+      implements ResultEvent {}
+
+  /** The HTML page of a run was written. */
+  @Json("report")
+  record PageWritten(String run, String file) implements ResultEvent {}
+
+  /** A setting, as {@code explain} describes it. */
+  @Json("setting")
+  record SettingExplained(
+      @Unmasked String name,
+      @Unmasked String type,
+      boolean required,
+      boolean hostOnly,
+      @Json("default") @Unmasked @Nullable String defaultValue,
+      @Unmasked @Nullable String computedDefault,
+      @Unmasked String meaning,
+      OnChange.Effect effect,
+      @Unmasked List<String> restarts,
+      @Unmasked String change,
+      @Unmasked @Nullable String see)
+      implements ResultEvent {}
+}
