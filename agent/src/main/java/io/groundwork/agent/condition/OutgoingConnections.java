@@ -1,5 +1,6 @@
 package io.groundwork.agent.condition;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -18,22 +19,22 @@ import org.jspecify.annotations.Nullable;
 public final class OutgoingConnections {
   private static final int AT_ONCE = 64;
 
-  /** Returns for each endpoint why it could not be reached; empty if it could. */
-  public static List<String> probe(List<PortEndpoint> endpoints, int timeoutMillis)
+  /** Returns the results in the order of the endpoints. */
+  public static List<EndpointResult> probe(List<PortEndpoint> endpoints, int timeoutMillis)
       throws IOException {
     ExecutorService threads =
         Executors.newFixedThreadPool(
             Math.max(1, Math.min(AT_ONCE, endpoints.size())), OutgoingConnections::thread);
     try {
-      List<Future<String>> tries = new ArrayList<>();
+      List<Future<EndpointResult>> tries = new ArrayList<>();
       for (PortEndpoint portEndpoint : endpoints) {
         tries.add(threads.submit(() -> connect(portEndpoint, timeoutMillis)));
       }
-      List<String> failures = new ArrayList<>();
-      for (Future<String> each : tries) {
-        failures.add(each.get());
+      List<EndpointResult> results = new ArrayList<>();
+      for (Future<EndpointResult> each : tries) {
+        results.add(each.get());
       }
-      return failures;
+      return results;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while testing connections", e);
@@ -44,28 +45,26 @@ public final class OutgoingConnections {
     }
   }
 
-  private static String connect(PortEndpoint portEndpoint, int timeoutMillis) {
+  private static EndpointResult connect(PortEndpoint portEndpoint, int timeoutMillis) {
     try (Socket socket = new Socket()) {
       InetSocketAddress address =
           new InetSocketAddress(portEndpoint.address(), portEndpoint.port());
       if (address.isUnresolved()) {
-        return "the name " + portEndpoint.address() + " cannot be resolved";
+        return new EndpointResult(SystemError.OTHER, "the name " + portEndpoint.address() + " cannot be resolved");
       }
       socket.connect(address, timeoutMillis);
-      return "";
-    } catch (SocketTimeoutException e) {
-      return "no answer within " + timeoutMillis + " ms";
-    } catch (NoRouteToHostException e) {
-      return "rejected by the network (" + e.getMessage() + ")";
+      return EndpointResult.OPEN;
     } catch (IOException e) {
-      return refusal(e.getMessage());
+      SystemError error = SystemError.of(e);
+      return new EndpointResult(
+          error,
+          switch (error) {
+            case NO_ANSWER -> "no answer within " + timeoutMillis + " ms";
+            case NO_ROUTE -> "rejected by the network (" + e.getMessage() + ")";
+            case REFUSED -> "connection refused";
+            default -> String.valueOf(e.getMessage());
+          });
     }
-  }
-
-  private static String refusal(@Nullable String message) {
-    return message != null && message.contains("refused")
-        ? "connection refused"
-        : String.valueOf(message);
   }
 
   private static Thread thread(Runnable work) {

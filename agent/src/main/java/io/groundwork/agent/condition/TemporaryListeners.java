@@ -1,5 +1,6 @@
 package io.groundwork.agent.condition;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,15 +27,15 @@ public final class TemporaryListeners implements AutoCloseable {
    * Opens all ports that are free.
    *
    * @param millis time after which they close automatically
-   * @return for each endpoint why it could not be opened; empty if it was
+   * @return the results, in the order of the endpoints
    */
-  public synchronized List<String> open(List<PortEndpoint> endpoints, int millis) {
-    List<String> failures = new ArrayList<>();
+  public synchronized List<EndpointResult> open(List<PortEndpoint> endpoints, int millis) {
+    List<EndpointResult> results = new ArrayList<>();
     for (PortEndpoint portEndpoint : endpoints) {
-      failures.add(open(portEndpoint));
+      results.add(open(portEndpoint));
     }
     closeLater(++generation, millis);
-    return failures;
+    return results;
   }
 
   /**
@@ -48,7 +49,7 @@ public final class TemporaryListeners implements AutoCloseable {
         : new InetSocketAddress(resolved, endpoint.port());
   }
 
-  private String open(PortEndpoint portEndpoint) {
+  private EndpointResult open(PortEndpoint portEndpoint) {
     try {
       ServerSocket listener = new ServerSocket();
       try {
@@ -61,9 +62,9 @@ public final class TemporaryListeners implements AutoCloseable {
         throw e;
       }
       open.add(listener);
-      return "";
+      return EndpointResult.OPEN;
     } catch (IOException e) {
-      return String.valueOf(e.getMessage());
+      return new EndpointResult(SystemError.of(e), String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.agent.engine;
 
+import io.groundwork.agent.error.SystemError;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -39,14 +40,11 @@ public final class ErrorMessages {
 
   /** Returns what to do next. */
   static String nextStep(Throwable error) {
-    String why = String.valueOf(error.getMessage());
-    if (why.contains("No space left")) {
-      return "Free some space there, then run the command again.";
-    }
-    if (why.contains("Read-only file system")) {
-      return "Mount the file system writable, then run the command again.";
-    }
-    return "Fix the cause, then run the command again.";
+    return switch (SystemError.of(error)) {
+      case NO_SPACE -> "Free some space there, then run the command again.";
+      case READ_ONLY -> "Mount the file system writable, then run the command again.";
+      default -> "Fix the cause, then run the command again.";
+    };
   }
 
   private ErrorMessages() {}

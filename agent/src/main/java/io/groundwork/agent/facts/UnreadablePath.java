@@ -1,5 +1,6 @@
 package io.groundwork.agent.facts;
 
+import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -11,18 +12,6 @@ import java.util.List;
  * @param why names the path, and the error
  */
 public record UnreadablePath(String path, Cause cause, String why) {
-  /** What the kernel says for a failed device, a damaged file system, or a lost server. */
-  private static final List<String> DEAD =
-      List.of(
-          "Input/output error",
-          "Structure needs cleaning",
-          "Bad message",
-          "No such device",
-          "Stale file handle",
-          "Transport endpoint is not connected",
-          "Host is down",
-          "Connection timed out");
-
   /** Why a path cannot be read. */
   public enum Cause {
     DEAD,
@@ -36,7 +25,7 @@ public record UnreadablePath(String path, Cause cause, String why) {
         error instanceof FileSystemException ofFile ? ofFile.getReason() : error.getMessage();
     String why = reason == null ? error.getClass().getSimpleName() : reason;
     return new UnreadablePath(
-        path, DEAD.stream().anyMatch(why::contains) ? Cause.DEAD : Cause.OTHER, path + ": " + why);
+        path, SystemError.ofText(why).isDeadFileSystem() ? Cause.DEAD : Cause.OTHER, path + ": " + why);
   }
 
   static UnreadablePath hanging(String path, Duration limit) {

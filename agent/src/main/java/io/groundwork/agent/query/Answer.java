@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.error.SystemError;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +158,11 @@ public sealed interface Answer
    *
    * @param permanent whether a retry cannot succeed
    */
-  record Failure(String reason, boolean permanent) implements Answer {}
+  record Failure(String reason, boolean permanent, SystemError error) implements Answer {
+    public Failure(String reason, boolean permanent) {
+      this(reason, permanent, SystemError.OTHER);
+    }
+  }
 
   /**
    * A node that reads the metadata of a Kafka cluster without ZooKeeper.

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,7 +18,11 @@ public sealed interface QueryResult<A> {
   }
 
   /** There is no answer now; a retry may get one. */
-  record NotYet<A>(String why) implements QueryResult<A> {}
+  record NotYet<A>(String why, SystemError error) implements QueryResult<A> {
+    public NotYet(String why) {
+      this(why, SystemError.OTHER);
+    }
+  }
 
   /** There is no answer, and a retry cannot get one. */
   record Failed<A>(String why) implements QueryResult<A> {}
@@ -25,7 +30,7 @@ public sealed interface QueryResult<A> {
   /** Checks what has arrived against the type that the query declares. */
   static <A extends Answer> QueryResult<A> of(NodeQuery<A> query, Answer answer) {
     if (answer instanceof Answer.Failure failure) {
-      return unanswered(failure.reason(), failure.permanent());
+      return failure.permanent() ? new Failed<>(failure.reason()) : new NotYet<>(failure.reason(), failure.error());
     }
     Class<A> type = query.answerType();
     return type.isInstance(answer)
@@ -39,6 +44,11 @@ public sealed interface QueryResult<A> {
 
   /** Returns why there is no answer; empty if there is one. */
   String why();
+
+  /** Returns the error of the node's system that has prevented the answer. */
+  default SystemError error() {
+    return SystemError.OTHER;
+  }
 
   default boolean isAnswered() {
     return this instanceof Answered;
@@ -89,6 +99,9 @@ public sealed interface QueryResult<A> {
   }
 
   default <B> QueryResult<B> flatMap(Function<A, QueryResult<B>> mapper) {
-    return isAnswered() ? mapper.apply(answer()) : unanswered(why(), isFailed());
+    if (isAnswered()) {
+      return mapper.apply(answer());
+    }
+    return isFailed() ? new Failed<>(why()) : new NotYet<>(why(), error());
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.agent.server;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.OutgoingConnections;
 import io.groundwork.agent.condition.TemporaryListeners;
 import io.groundwork.agent.engine.Converger;
@@ -53,7 +54,7 @@ final class RequestHandler {
     try {
       last = answer(request, replies);
     } catch (IOException | RuntimeException | LinkageError e) {
-      last = new Reply.Failed(ErrorMessages.describe(e));
+      last = new Reply.Failed(ErrorMessages.describe(e), SystemError.of(e));
     }
     replies.reply(last);
   }

@@ -1,5 +1,7 @@
 package io.groundwork.agent.wire;
 
+import io.groundwork.agent.condition.EndpointResult;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.facts.Facts;
@@ -71,11 +73,11 @@ public sealed interface Reply {
   /** The clock of the node, in milliseconds since the epoch. */
   record ClockTime(long millis) implements Reply {}
 
-  /** For each endpoint, in order, why it could not be opened or reached; empty if it could. */
-  record EndpointResults(List<String> failures) implements Reply {}
+  /** Whether each endpoint could be opened or reached, in their order. */
+  record EndpointResults(List<EndpointResult> all) implements Reply {}
 
   /** The request failed. */
-  record Failed(String why) implements Reply {}
+  record Failed(String why, SystemError error) implements Reply {}
 
   /** Answers {@link Request.Heartbeat}. */
   record Alive() implements Reply {}

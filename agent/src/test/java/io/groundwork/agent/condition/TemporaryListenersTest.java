@@ -1,5 +1,6 @@
 package io.groundwork.agent.condition;
 
+import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.condition.Condition.PortEndpoint;
@@ -21,7 +22,7 @@ class TemporaryListenersTest {
   }
 
   private static String connect(int port) throws IOException {
-    return OutgoingConnections.probe(List.of(new PortEndpoint(LOOPBACK, port)), 2000).get(0);
+    return OutgoingConnections.probe(List.of(new PortEndpoint(LOOPBACK, port)), 2000).get(0).why();
   }
 
   @Test
@@ -29,7 +30,7 @@ class TemporaryListenersTest {
     int port = freePort();
     try (TemporaryListeners temporaryListeners = new TemporaryListeners()) {
       assertThat(temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, port)), 10_000))
-          .containsExactly("");
+          .containsExactly(EndpointResult.OPEN);
       assertThat(connect(port)).isEmpty();
     }
     assertThat(connect(port)).isEqualTo("connection refused");
@@ -50,7 +51,7 @@ class TemporaryListenersTest {
     try (ServerSocket other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         TemporaryListeners temporaryListeners = new TemporaryListeners()) {
       int port = other.getLocalPort();
-      assertThat(temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, port)), 10_000).get(0))
+      assertThat(temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, port)), 10_000).get(0).why())
           .contains("in use");
       temporaryListeners.close();
       assertThat(connect(port)).isEmpty();
@@ -63,7 +64,7 @@ class TemporaryListenersTest {
     int port = freePort();
     try (TemporaryListeners temporaryListeners = new TemporaryListeners()) {
       assertThat(temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, port)), 50))
-          .containsExactly("");
+          .containsExactly(EndpointResult.OPEN);
       while (connect(port).isEmpty()) {
         Thread.onSpinWait();
       }
@@ -79,7 +80,7 @@ class TemporaryListenersTest {
       temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, open)), 10_000);
       List<PortEndpoint> tried =
           List.of(new PortEndpoint(LOOPBACK, shut), new PortEndpoint(LOOPBACK, open));
-      assertThat(OutgoingConnections.probe(tried, 2000)).containsExactly("connection refused", "");
+      assertThat(OutgoingConnections.probe(tried, 2000)).extracting(EndpointResult::error).containsExactly(SystemError.REFUSED, null);
     }
     assertThat(OutgoingConnections.probe(List.of(), 10)).isEmpty();
   }

@@ -1,5 +1,6 @@
 package io.groundwork.probe.connect;
 
+import io.groundwork.agent.error.SystemError;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.secret.SecretWords;
@@ -108,9 +109,8 @@ final class RestClient {
       } catch (SocketTimeoutException e) {
         throw failure("no answer within " + deadline.totalMillis() + " ms" + delay, false);
       } catch (ConnectException e) {
-        String why = String.valueOf(e.getMessage());
         throw failure(
-            why.contains("refused") ? "connection refused, no process is listening" : why, false);
+            SystemError.of(e) == SystemError.REFUSED ? "connection refused, no process is listening" : String.valueOf(e.getMessage()), false);
       } catch (IOException e) {
         throw failure(e.getMessage() == null ? e.toString() : e.getMessage(), false);
       }

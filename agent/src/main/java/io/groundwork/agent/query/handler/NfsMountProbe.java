@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
@@ -70,9 +71,9 @@ final class NfsMountProbe {
     String error = output.substring(output.lastIndexOf(": ") + 1).strip();
     return new Mount(
         path,
-        switch (error) {
-          case "Stale file handle", "Stale NFS file handle" -> State.STALE;
-          case "Input/output error", "Connection timed out", "Host is down" -> State.HANGING;
+        switch (SystemError.ofText(error)) {
+          case STALE_HANDLE -> State.STALE;
+          case INPUT_OUTPUT, NO_ANSWER -> State.HANGING;
           default -> State.UNKNOWN;
         },
         error);

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.error.SystemError;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class PodProbe {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), SOCKET_MILLIS);
     } catch (ConnectException e) {
-      if (!String.valueOf(e.getMessage()).contains("refused")) {
+      if (SystemError.of(e) != SystemError.REFUSED) {
         throw new IOException("pod " + host + " cannot be reached: " + e.getMessage(), e);
       }
     } catch (SocketTimeoutException e) {

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.query.NodeQuery;
@@ -128,13 +129,14 @@ final class SocketQueries {
   }
 
   private static Answer failure(String host, int port, int timeoutMillis, IOException error) {
+    SystemError kind = SystemError.of(error);
     String why = error.getMessage();
     if (error instanceof SocketTimeoutException) {
       why = "no answer within " + timeoutMillis + " ms";
-    } else if (error instanceof ConnectException && why != null && why.contains("refused")) {
+    } else if (kind == SystemError.REFUSED) {
       why = "connection refused, no process is listening";
     }
-    return new Answer.Failure(host + ":" + port + ": " + why, false);
+    return new Answer.Failure(host + ":" + port + ": " + why, false, kind);
   }
 
   private SocketQueries() {}

@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.download.HostDownloader;
@@ -39,7 +40,7 @@ class SocketQueriesTest {
     }
     String why = "127.0.0.1:" + port + ": connection refused, no process is listening";
     assertThat(queryHandler.answer(new NodeQuery.Srvr("127.0.0.1", port, false, 2000)))
-        .isEqualTo(new Answer.Failure(why, false));
+        .isEqualTo(new Answer.Failure(why, false, SystemError.REFUSED));
   }
 
   @Test
@@ -47,7 +48,7 @@ class SocketQueriesTest {
     try (ServerSocket server = listen()) {
       NodeQuery<?> query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 200);
       String why = "127.0.0.1:" + server.getLocalPort() + ": no answer within 200 ms";
-      assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Failure(why, false));
+      assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Failure(why, false, SystemError.NO_ANSWER));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.agent.error.SystemError;
 import static io.groundwork.controller.command.ReviewScenario.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,7 @@ class InstalledHostsTest extends HostRecordScenario {
       node.answers =
           query ->
               query instanceof NodeQuery.Connect to && !to.host().equals("c.test")
-                  ? new Answer.Failure("Connection refused", false)
+                  ? new Answer.Failure("Connection refused", false, SystemError.REFUSED)
                   : own.apply(query);
     }
   }

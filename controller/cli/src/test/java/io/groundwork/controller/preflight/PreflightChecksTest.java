@@ -1,5 +1,7 @@
 package io.groundwork.controller.preflight;
 
+import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.condition.EndpointResult;
 import static io.groundwork.controller.fixture.ConditionBuilder.found;
 import static io.groundwork.controller.fixture.ConditionBuilder.unanswered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +43,7 @@ class PreflightChecksTest {
     addresses.forEach(
         (name, address) -> conditions.put(name, new ConditionBuilder(name, address, addresses)));
     RequiredConnection.needed(cluster.planContext(), components)
-        .forEach(c -> attempts.put(c, new ConnectionAttempt(c, "", "")));
+        .forEach(c -> attempts.put(c, new ConnectionAttempt(c, EndpointResult.OPEN, EndpointResult.OPEN)));
   }
 
   private List<Finding> all() {
@@ -206,7 +208,7 @@ class PreflightChecksTest {
     attempts.replaceAll(
         (c, attempt) ->
             c.to().equals("node3") && c.portEndpoint().port() == 9092
-                ? new ConnectionAttempt(c, "no answer within 2000 ms", "")
+                ? new ConnectionAttempt(c, new EndpointResult(SystemError.NO_ANSWER, "no answer within 2000 ms"), EndpointResult.OPEN)
                 : attempt);
     conditions.get("node3").firewalls("firewalld");
     assertThat(findings())

@@ -1,5 +1,7 @@
 package io.groundwork.controller.preflight;
 
+import io.groundwork.agent.condition.EndpointResult;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -19,10 +21,10 @@ final class ConnectionChecks {
   private ConnectionChecks() {}
 
   /** Hosts between which connections fail, and the reason. */
-  private record Way(String from, String to, String why) {}
+  private record Way(String from, String to, EndpointResult result) {}
 
   /** Ports of a host that fail for the same reason. */
-  private record Failure(String to, String why, List<Port> ports) {}
+  private record Failure(String to, EndpointResult result, List<Port> ports) {}
 
   /** A port with its number and name. */
   private record Port(int number, String what) {}
@@ -32,11 +34,11 @@ final class ConnectionChecks {
     Map<String, TreeSet<Integer>> passed = new LinkedHashMap<>();
     for (ConnectionAttempt attempt : conditions.attempts()) {
       RequiredConnection c = attempt.connection();
-      if (attempt.failure().isEmpty()) {
+      if (attempt.result().isOpen()) {
         passed.computeIfAbsent(c.to(), to -> new TreeSet<>()).add(c.portEndpoint().port());
       } else if (!isElsewhere(attempt)) {
         failed
-            .computeIfAbsent(new Way(c.from(), c.to(), why(attempt)), way -> new ArrayList<>())
+            .computeIfAbsent(new Way(c.from(), c.to(), explained(attempt)), way -> new ArrayList<>())
             .add(new Port(c.portEndpoint().port(), c.what()));
       }
     }
@@ -44,7 +46,7 @@ final class ConnectionChecks {
     failed.forEach(
         (way, ports) ->
             failures
-                .computeIfAbsent(new Failure(way.to(), way.why(), ports), f -> new ArrayList<>())
+                .computeIfAbsent(new Failure(way.to(), way.result(), ports), f -> new ArrayList<>())
                 .add(way.from()));
     failures.forEach((failure, from) -> report(failure, from, conditions, findings));
     failures.keySet().forEach(failure -> passed.remove(failure.to()));
@@ -62,8 +64,8 @@ final class ConnectionChecks {
         failure.ports().stream().map(port -> port.what() + " " + port.number()).toList();
     new HostCheck(findings, failure.to(), "connection")
         .error(
-            String.join(", ", named) + " from " + peers + ": " + failure.why(),
-            meaning(failure.why()),
+            String.join(", ", named) + " from " + peers + ": " + failure.result().why(),
+            meaning(failure.result()),
             "Allow TCP "
                 + joined(numbers)
                 + " on "
@@ -83,23 +85,21 @@ final class ConnectionChecks {
    * is a separate finding.
    */
   private static boolean isElsewhere(ConnectionAttempt attempt) {
-    return attempt.listenFailure().contains("assign requested address");
+    return attempt.listener().error() == SystemError.FOREIGN_ADDRESS;
   }
 
-  private static String why(ConnectionAttempt attempt) {
-    boolean refused = attempt.failure().contains("refused");
-    return refused && !attempt.listenFailure().isEmpty()
-        ? attempt.failure()
-            + ", and no test listener could be opened there: "
-            + attempt.listenFailure()
-        : attempt.failure();
+  private static EndpointResult explained(ConnectionAttempt attempt) {
+    EndpointResult result = attempt.result();
+    return result.error() == SystemError.REFUSED && !attempt.listener().isOpen()
+        ? new EndpointResult(result.error(), result.why() + ", and no test listener could be opened there: " + attempt.listener().why())
+        : result;
   }
 
-  private static String meaning(String why) {
-    if (why.contains("refused")) {
+  private static String meaning(EndpointResult result) {
+    if (result.error() == SystemError.REFUSED) {
       return "connections are refused, although the agent tried to listen on the port";
     }
-    if (why.contains("rejected")) {
+    if (result.error() == SystemError.NO_ROUTE) {
       return "a firewall rejects the connection, or there is no route to that network";
     }
     return "a firewall drops the packets, or there is no route between the hosts";

@@ -1,5 +1,6 @@
 package io.groundwork.controller.preflight;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.Collections;
@@ -31,9 +32,8 @@ public record NodeConditions(
   /**
    * The result of a test connection.
    *
-   * @param failure why it failed; empty if it succeeded
-   * @param listenFailure why no test listener could be opened on the port; empty if it could
+   * @param listener whether a test listener could be opened on the port
    */
   public record ConnectionAttempt(
-      RequiredConnection connection, String failure, String listenFailure) {}
+      RequiredConnection connection, EndpointResult result, EndpointResult listener) {}
 }

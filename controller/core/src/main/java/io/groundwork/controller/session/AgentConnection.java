@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
@@ -121,7 +122,7 @@ final class AgentConnection implements AutoCloseable {
     }
     if (reply instanceof Reply.Failed failed) {
       String why = failed.why();
-      if (why.contains("Input/output error")) {
+      if (failed.error() == SystemError.INPUT_OUTPUT) {
         throw new SessionException.DiskException(host, SessionException.DISK_ERRORS, why);
       }
       throw new SessionException(

@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
@@ -233,7 +234,7 @@ public final class AgentSession implements Session {
   }
 
   @Override
-  public List<String> open(List<PortEndpoint> endpoints, int millis) {
+  public List<EndpointResult> open(List<PortEndpoint> endpoints, int millis) {
     return nodeMeasurements.open(endpoints, millis);
   }
 
@@ -243,7 +244,7 @@ public final class AgentSession implements Session {
   }
 
   @Override
-  public List<String> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis) {
+  public List<EndpointResult> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis) {
     return nodeMeasurements.knock(endpoints, timeoutMillis);
   }
 

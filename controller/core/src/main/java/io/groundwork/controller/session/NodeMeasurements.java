@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
@@ -71,7 +72,7 @@ final class NodeMeasurements {
     return (long) (BALLAST_ROUNDS * (double) BALLAST / seconds);
   }
 
-  List<String> open(List<PortEndpoint> endpoints, int millis) {
+  List<EndpointResult> open(List<PortEndpoint> endpoints, int millis) {
     return tried(
         endpoints,
         new Request.OpenListeners(endpoints, millis),
@@ -79,14 +80,14 @@ final class NodeMeasurements {
         "opening test ports");
   }
 
-  private List<String> tried(
+  private List<EndpointResult> tried(
       List<PortEndpoint> endpoints, Request request, long millis, String what) {
-    List<String> failures =
-        agentRequests.send(request, Reply.EndpointResults.class, millis, what).failures();
-    if (failures.size() != endpoints.size()) {
-      throw agentRequests.damaged(failures.size() + " results for " + endpoints.size() + " tests");
+    List<EndpointResult> results =
+        agentRequests.send(request, Reply.EndpointResults.class, millis, what).all();
+    if (results.size() != endpoints.size()) {
+      throw agentRequests.damaged(results.size() + " results for " + endpoints.size() + " tests");
     }
-    return failures;
+    return results;
   }
 
   void shut() {
@@ -94,7 +95,7 @@ final class NodeMeasurements {
         new Request.CloseListeners(), Reply.Done.class, REPLY_MILLIS, "closing test ports");
   }
 
-  List<String> knock(List<PortEndpoint> endpoints, int timeoutMillis) {
+  List<EndpointResult> knock(List<PortEndpoint> endpoints, int timeoutMillis) {
     Request request = new Request.TestConnections(endpoints, timeoutMillis);
     long rounds = 1L + endpoints.size() / 64;
     long limit = rounds * timeoutMillis + REPLY_MILLIS;

@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
@@ -113,7 +114,7 @@ public interface Session extends AutoCloseable {
    * @param millis the node closes the listeners after this time
    * @return for each port the reason why it could not be opened; empty if it was
    */
-  List<String> open(List<PortEndpoint> endpoints, int millis);
+  List<EndpointResult> open(List<PortEndpoint> endpoints, int millis);
 
   /** Closes the temporary listeners. */
   void closeListeners();
@@ -121,9 +122,9 @@ public interface Session extends AutoCloseable {
   /**
    * Tries to open TCP connections from the node, all in parallel.
    *
-   * @return for each endpoint the reason why it could not be reached; empty if it was
+   * @return the results, in the order of the endpoints
    */
-  List<String> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis);
+  List<EndpointResult> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis);
 
   /**
    * Registers an action that is called once if the connection or the agent is lost without having

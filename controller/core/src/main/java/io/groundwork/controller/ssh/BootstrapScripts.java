@@ -55,8 +55,8 @@ final class BootstrapScripts {
           .replace("@MEMORY", MemoryUploads.PATH);
 
   // $1 agent digest, $2 probe digest, $3 tty or notty.
-  // Java encodes file names and arguments by the locale, and CentOS 7 has no C.UTF-8. Below /opt,
-  // nothing is started that another user could have put there.
+  // Java encodes file names and arguments by the locale, and CentOS 7 has no C.UTF-8. LANGUAGE=C
+  // keeps the errors of the system in English, in every locale. Below /opt, nothing is started that another user could have put there.
   private static final String START =
       """
       PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH; LC_ALL=C; export LC_ALL; umask 022;
@@ -78,7 +78,7 @@ final class BootstrapScripts {
         fi;
         if [ -s /run/fapolicyd.pid ]; then echo GROUNDWORK-FAPOLICYD; fi;
         if [ "$3" = tty ]; then stty raw -echo; exec 2>/dev/null; fi;
-        exec env LC_ALL="$u" bin/java @agent.args "$1" "$2";
+        exec env LC_ALL="$u" LANGUAGE=C bin/java @agent.args "$1" "$2";
       fi;
       has() { if command -v "$1" >/dev/null 2>&1; then echo yes; else echo no; fi; };
       near "$b"; f=$(df -Pk "$d" 2>/dev/null | tail -n 1 | (read -r x x x k x; echo "$k"));

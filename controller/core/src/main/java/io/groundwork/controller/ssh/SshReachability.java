@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.controller.session.HostReachability;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.ssh.SshDialer.Route;
@@ -20,8 +21,6 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
  * <p>A bastion reports a failed connection only as text, in the words of its operating system.
  */
 public final class SshReachability implements HostReachability {
-  private static final String REFUSED = "refused";
-
   @Override
   public Optional<String> of(Host host) {
     SshTarget sshTarget;
@@ -53,12 +52,8 @@ public final class SshReachability implements HostReachability {
     try {
       link.open();
       return acceptsConnections(sshTarget);
-    } catch (NoRouteToHostException | SocketTimeoutException e) {
-      return Optional.empty();
-    } catch (ConnectException e) {
-      return says(e, REFUSED) ? refused(sshTarget) : Optional.empty();
     } catch (IOException e) {
-      throw unknownError(sshTarget, e);
+      return failed(sshTarget, e);
     }
   }
 
@@ -97,12 +92,13 @@ public final class SshReachability implements HostReachability {
     }
   }
 
-  /** Interprets OpenSSH's message about a connection that the bastion could not open. */
+  /** Interprets a connection that this machine or the bastion could not open. */
   static Optional<String> failed(SshTarget sshTarget, IOException e) {
-    if (says(e, REFUSED)) {
+    SystemError error = SystemError.of(e);
+    if (error == SystemError.REFUSED) {
       return refused(sshTarget);
     }
-    if (says(e, "timed out") || says(e, "no route to host")) {
+    if (error.isSilence()) {
       return Optional.empty();
     }
     throw unknownError(sshTarget, e);

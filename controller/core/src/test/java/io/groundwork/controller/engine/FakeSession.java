@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
@@ -65,7 +66,6 @@ public class FakeSession implements Session {
   public Optional<String> whyUnwritable = Optional.empty();
   public String lockedBy = "";
   public int lockRefusals = Integer.MAX_VALUE;
-  String connectionError = "";
   public FactsBuilder facts;
   public List<Answer.Disk> disks = List.of();
   public Function<PortResults.Target, PortResults.Result> ports =
@@ -311,9 +311,9 @@ public class FakeSession implements Session {
   }
 
   @Override
-  public List<String> open(List<PortEndpoint> endpoints, int millis) {
+  public List<EndpointResult> open(List<PortEndpoint> endpoints, int millis) {
     journal.add(name + " open " + endpoints.size());
-    return endpoints.stream().map(endpoint -> "").toList();
+    return endpoints.stream().map(endpoint -> EndpointResult.OPEN).toList();
   }
 
   @Override
@@ -322,9 +322,9 @@ public class FakeSession implements Session {
   }
 
   @Override
-  public List<String> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis) {
+  public List<EndpointResult> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis) {
     journal.add(name + " try connections " + endpoints.size());
-    return endpoints.stream().map(endpoint -> connectionError).toList();
+    return endpoints.stream().map(endpoint -> EndpointResult.OPEN).toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.agent.condition.EndpointResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -151,10 +152,10 @@ class AgentSessionTest {
       port = free.getLocalPort();
     }
     List<PortEndpoint> endpoints = List.of(new PortEndpoint("127.0.0.1", port));
-    assertThat(session.open(endpoints, 10_000)).containsExactly("");
-    assertThat(session.tryConnections(endpoints, 2000)).containsExactly("");
+    assertThat(session.open(endpoints, 10_000)).containsExactly(EndpointResult.OPEN);
+    assertThat(session.tryConnections(endpoints, 2000)).containsExactly(EndpointResult.OPEN);
     session.closeListeners();
-    assertThat(session.tryConnections(endpoints, 2000)).containsExactly("connection refused");
+    assertThat(session.tryConnections(endpoints, 2000)).extracting(EndpointResult::why).containsExactly("connection refused");
   }
 
   @Test

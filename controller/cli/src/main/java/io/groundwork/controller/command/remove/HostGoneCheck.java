@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
@@ -139,13 +140,6 @@ record HostGoneCheck(
       implements Gate {
     private static final int CONNECT_MILLIS = 1500;
 
-    /**
-     * Errors that Linux reports if a machine does not answer. An error such as a missing route is
-     * not among them, because it says nothing about the machine.
-     */
-    private static final List<String> SILENCE =
-        List.of("no answer within", "No route to host", "timed out", "Host is down");
-
     @Override
     public String name() {
       return gone.name() + " is silent";
@@ -170,19 +164,15 @@ record HostGoneCheck(
         if (answer.isAnswered()) {
           return new Verdict.Never(place + " accepts connections: the machine is still running");
         }
-        if (!isSilence(answer.why())) {
+        if (!answer.error().isSilence()) {
           return new Verdict.Never(
-              answer.why().contains("refused")
+              answer.error() == SystemError.REFUSED
                   ? place + " refuses connections: a machine is running at this address"
                   : "cannot determine whether it answers: " + answer.why());
         }
       }
       return new Verdict.Pass(
           "none of the ports " + new TreeSet<>(ports) + " of " + gone.address() + " answers");
-    }
-
-    private static boolean isSilence(String reason) {
-      return SILENCE.stream().anyMatch(reason::contains);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.remove;
 
+import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -368,12 +369,12 @@ class RemoveDeadHostFromClusterTest {
     }
     if (query instanceof NodeQuery.Connect to) {
       return to.host().equals(deadAddress) && !deadAddress.isEmpty()
-          ? new Answer.Failure(deadAddress + ": No route to host", false)
+          ? new Answer.Failure(deadAddress + ": No route to host", false, SystemError.NO_ROUTE)
           : new Answer.Text("");
     }
     if (query instanceof NodeQuery.Srvr to) {
       return to.host().equals(deadAddress)
-          ? new Answer.Failure(deadAddress + ": No route to host", false)
+          ? new Answer.Failure(deadAddress + ": No route to host", false, SystemError.NO_ROUTE)
           : new Answer.Text(
               "Zxid: 0x1\nMode: " + (to.host().endsWith("2") ? "leader" : "follower") + "\n");
     }

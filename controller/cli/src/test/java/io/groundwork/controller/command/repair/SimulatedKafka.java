@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.repair;
 
+import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.AccountReview;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
 final class SimulatedKafka {
   private static final String LOG = SimulatedHost.LOGS + "/orders-0/log";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final Answer REFUSED = new Answer.Failure("connection refused", false);
+  private static final Answer REFUSED = new Answer.Failure("connection refused", false, SystemError.REFUSED);
   private static final Answer DONE = new Answer.Text("done");
 
   /** In the order of their brokers' ids. */
@@ -224,7 +225,7 @@ final class SimulatedKafka {
               : Map.of());
     } else if (query instanceof NodeQuery.Connect to) {
       if (hosts.stream().anyMatch(each -> each.address.equals(to.host()) && each.isOff())) {
-        return new Answer.Failure("No route to host", false);
+        return new Answer.Failure("No route to host", false, SystemError.NO_ROUTE);
       }
       return hosts.stream()
               .anyMatch(

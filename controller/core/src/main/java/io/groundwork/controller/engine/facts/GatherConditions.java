@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.facts;
 
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
@@ -114,16 +115,16 @@ public final class GatherConditions {
       tries.computeIfAbsent(each.from(), from -> new ArrayList<>()).add(each);
     }
     try {
-      Map<PortEndpoint, String> closed = opened(endpoints);
+      Map<PortEndpoint, EndpointResult> listeners = opened(endpoints);
       List<ConnectionAttempt> attempts = new ArrayList<>();
       joined(start(tries.keySet(), from -> connectFrom(from, tries.getOrDefault(from, List.of()))))
           .forEach(
-              (from, failures) -> {
+              (from, results) -> {
                 List<RequiredConnection> own = tries.getOrDefault(from, List.of());
                 for (int i = 0; i < own.size(); i++) {
                   RequiredConnection c = own.get(i);
-                  String why = closed.getOrDefault(c.portEndpoint(), "");
-                  attempts.add(new ConnectionAttempt(c, failures.get(i), why));
+                  EndpointResult listener = listeners.getOrDefault(c.portEndpoint(), EndpointResult.OPEN);
+                  attempts.add(new ConnectionAttempt(c, results.get(i), listener));
                 }
               });
       return new Connections(attempts, new PortRoutes(context, planContext).largePackets(attempts));
@@ -138,25 +139,25 @@ public final class GatherConditions {
     }
   }
 
-  private Map<PortEndpoint, String> opened(Map<String, Set<PortEndpoint>> endpoints) {
-    Map<PortEndpoint, String> closed = new HashMap<>();
+  private Map<PortEndpoint, EndpointResult> opened(Map<String, Set<PortEndpoint>> endpoints) {
+    Map<PortEndpoint, EndpointResult> listeners = new HashMap<>();
     joined(start(endpoints.keySet(), host -> open(host, endpoints.getOrDefault(host, Set.of()))))
         .values()
-        .forEach(closed::putAll);
-    return closed;
+        .forEach(listeners::putAll);
+    return listeners;
   }
 
-  private Map<PortEndpoint, String> open(String host, Set<PortEndpoint> endpoints) {
+  private Map<PortEndpoint, EndpointResult> open(String host, Set<PortEndpoint> endpoints) {
     List<PortEndpoint> asked = List.copyOf(endpoints);
-    List<String> failures = context.sessionPool().session(host).open(asked, OPEN_MILLIS);
-    Map<PortEndpoint, String> closed = new HashMap<>();
+    List<EndpointResult> results = context.sessionPool().session(host).open(asked, OPEN_MILLIS);
+    Map<PortEndpoint, EndpointResult> listeners = new HashMap<>();
     for (int i = 0; i < asked.size(); i++) {
-      closed.put(asked.get(i), failures.get(i));
+      listeners.put(asked.get(i), results.get(i));
     }
-    return closed;
+    return listeners;
   }
 
-  private List<String> connectFrom(String from, List<RequiredConnection> connections) {
+  private List<EndpointResult> connectFrom(String from, List<RequiredConnection> connections) {
     List<PortEndpoint> endpoints =
         connections.stream().map(RequiredConnection::portEndpoint).toList();
     Session session = context.sessionPool().session(from);

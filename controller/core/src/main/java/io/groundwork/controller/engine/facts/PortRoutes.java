@@ -102,7 +102,7 @@ public record PortRoutes(RunContext context, PlanContext hosts) {
   List<Finding> largePackets(List<ConnectionAttempt> attempts) {
     Map<String, List<ConnectionAttempt>> byHost =
         attempts.stream()
-            .filter(each -> each.failure().isEmpty())
+            .filter(each -> each.result().isOpen())
             .collect(Collectors.groupingBy(each -> each.connection().to()));
     List<Route> routes = new ArrayList<>();
     for (Host host : hosts.inventory().hosts().values()) {
@@ -127,7 +127,7 @@ public record PortRoutes(RunContext context, PlanContext hosts) {
 
   private Stream<Target> target(Host host, ConnectionAttempt attempt) {
     int port = attempt.connection().portEndpoint().port();
-    return attempt.listenFailure().isEmpty()
+    return attempt.listener().isOpen()
         ? Stream.of(new Target(host.address(), port, Protocol.TEST_LISTENER))
         : MemberComponent.ALL.stream()
             .filter(each -> host.has(each.schema().name()))

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.HostsFile;
@@ -148,7 +149,7 @@ final class UnlistedHosts {
                 .distinct()
                 .map(port -> new NodeQuery.Connect(address, port, CONNECT_MILLIS))
                 .map(query -> context.sessionPool().ask(asker.name(), query))
-                .anyMatch(answer -> answer.isAnswered() || answer.why().contains("refused")));
+                .anyMatch(answer -> answer.isAnswered() || answer.error() == SystemError.REFUSED));
   }
 
   /**
