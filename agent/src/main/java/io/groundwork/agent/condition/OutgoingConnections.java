@@ -1,19 +1,16 @@
 package io.groundwork.agent.condition;
 
-import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.NoRouteToHostException;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 
 /** Tests TCP connections to other hosts in parallel. */
 public final class OutgoingConnections {
@@ -50,7 +47,8 @@ public final class OutgoingConnections {
       InetSocketAddress address =
           new InetSocketAddress(portEndpoint.address(), portEndpoint.port());
       if (address.isUnresolved()) {
-        return new EndpointResult(SystemError.OTHER, "the name " + portEndpoint.address() + " cannot be resolved");
+        return new EndpointResult(
+            SystemError.OTHER, "the name " + portEndpoint.address() + " cannot be resolved");
       }
       socket.connect(address, timeoutMillis);
       return EndpointResult.OPEN;

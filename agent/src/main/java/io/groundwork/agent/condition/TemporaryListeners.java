@@ -1,7 +1,7 @@
 package io.groundwork.agent.condition;
 
-import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,6 @@ import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * A requested path that may or may not exist.
@@ -25,7 +24,9 @@ public record UnreadablePath(String path, Cause cause, String why) {
         error instanceof FileSystemException ofFile ? ofFile.getReason() : error.getMessage();
     String why = reason == null ? error.getClass().getSimpleName() : reason;
     return new UnreadablePath(
-        path, SystemError.ofText(why).isDeadFileSystem() ? Cause.DEAD : Cause.OTHER, path + ": " + why);
+        path,
+        SystemError.ofText(why).isDeadFileSystem() ? Cause.DEAD : Cause.OTHER,
+        path + ": " + why);
   }
 
   static UnreadablePath hanging(String path, Duration limit) {

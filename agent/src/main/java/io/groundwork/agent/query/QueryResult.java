@@ -30,7 +30,9 @@ public sealed interface QueryResult<A> {
   /** Checks what has arrived against the type that the query declares. */
   static <A extends Answer> QueryResult<A> of(NodeQuery<A> query, Answer answer) {
     if (answer instanceof Answer.Failure failure) {
-      return failure.permanent() ? new Failed<>(failure.reason()) : new NotYet<>(failure.reason(), failure.error());
+      return failure.permanent()
+          ? new Failed<>(failure.reason())
+          : new NotYet<>(failure.reason(), failure.error());
     }
     Class<A> type = query.answerType();
     return type.isInstance(answer)

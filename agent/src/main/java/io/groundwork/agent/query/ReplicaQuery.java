@@ -40,5 +40,8 @@ public sealed interface ReplicaQuery<A extends Answer> extends NodeQuery<A>, Nod
       List<Integer> movingWithin,
       boolean keepsWritable,
       int timeoutMillis)
-      implements ReplicaQuery<Answer.Text> {}
+      implements ReplicaQuery<Answer.Text> {
+    /** The last three digits of its rates. People choose round numbers, or multiples of 1024. */
+    public static final int RATE_ENDING = 271;
+  }
 }

@@ -1,12 +1,12 @@
 package io.groundwork.agent.server;
 
-import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.OutgoingConnections;
 import io.groundwork.agent.condition.TemporaryListeners;
 import io.groundwork.agent.engine.Converger;
 import io.groundwork.agent.engine.DriftDetector;
 import io.groundwork.agent.engine.ErrorMessages;
 import io.groundwork.agent.engine.Outcome;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.query.handler.QueryHandler;

@@ -1,9 +1,9 @@
 package io.groundwork.agent.wire;
 
-import io.groundwork.agent.condition.EndpointResult;
-import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.history.StoredFormat;

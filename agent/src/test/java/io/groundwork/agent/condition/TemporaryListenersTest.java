@@ -1,9 +1,9 @@
 package io.groundwork.agent.condition;
 
-import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -51,7 +51,11 @@ class TemporaryListenersTest {
     try (ServerSocket other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         TemporaryListeners temporaryListeners = new TemporaryListeners()) {
       int port = other.getLocalPort();
-      assertThat(temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, port)), 10_000).get(0).why())
+      assertThat(
+              temporaryListeners
+                  .open(List.of(new PortEndpoint(LOOPBACK, port)), 10_000)
+                  .get(0)
+                  .why())
           .contains("in use");
       temporaryListeners.close();
       assertThat(connect(port)).isEmpty();
@@ -80,7 +84,9 @@ class TemporaryListenersTest {
       temporaryListeners.open(List.of(new PortEndpoint(LOOPBACK, open)), 10_000);
       List<PortEndpoint> tried =
           List.of(new PortEndpoint(LOOPBACK, shut), new PortEndpoint(LOOPBACK, open));
-      assertThat(OutgoingConnections.probe(tried, 2000)).extracting(EndpointResult::error).containsExactly(SystemError.REFUSED, null);
+      assertThat(OutgoingConnections.probe(tried, 2000))
+          .extracting(EndpointResult::error)
+          .containsExactly(SystemError.REFUSED, null);
     }
     assertThat(OutgoingConnections.probe(List.of(), 10)).isEmpty();
   }

@@ -17,7 +17,9 @@ class SystemErrorTest {
 
   @Test
   void onlyErrorsThatAMachineCausesByBeingOffAreSilence() {
-    assertThat(SystemError.of(new NoRouteToHostException("Keine Route zum Zielrechner")).isSilence()).isTrue();
+    assertThat(
+            SystemError.of(new NoRouteToHostException("Keine Route zum Zielrechner")).isSilence())
+        .isTrue();
     assertThat(SystemError.of(new ConnectException("Connection timed out")).isSilence()).isTrue();
     assertThat(SystemError.of(new SocketException("Network is unreachable")).isSilence()).isFalse();
   }

@@ -1,7 +1,7 @@
 package io.groundwork.probe.connect;
 
-import io.groundwork.agent.error.SystemError;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.probe.client.ClientErrors;
@@ -110,7 +110,10 @@ final class RestClient {
         throw failure("no answer within " + deadline.totalMillis() + " ms" + delay, false);
       } catch (ConnectException e) {
         throw failure(
-            SystemError.of(e) == SystemError.REFUSED ? "connection refused, no process is listening" : String.valueOf(e.getMessage()), false);
+            SystemError.of(e) == SystemError.REFUSED
+                ? "connection refused, no process is listening"
+                : String.valueOf(e.getMessage()),
+            false);
       } catch (IOException e) {
         throw failure(e.getMessage() == null ? e.toString() : e.getMessage(), false);
       }

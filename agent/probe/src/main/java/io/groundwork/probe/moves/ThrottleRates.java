@@ -25,9 +25,6 @@ final class ThrottleRates {
   /** The rate at which a broker copies between its log directories. */
   private static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
 
-  /** The last three digits. People choose round numbers, or multiples of 1024. */
-  private static final int RATE_ENDING = 271;
-
   static final List<String> RATES =
       List.of(REPLICATION_RATES.get(0), REPLICATION_RATES.get(1), DIRECTORY_RATE);
 
@@ -37,7 +34,7 @@ final class ThrottleRates {
     return rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG
         && (rate.value() == null
             ? !hiddenOfOthers.contains(entry(broker, rate))
-            : rate.value().endsWith(Integer.toString(RATE_ENDING)));
+            : rate.value().endsWith(Integer.toString(SetOwnThrottles.RATE_ENDING)));
   }
 
   static String entry(int broker, ConfigEntry rate) {
@@ -63,7 +60,7 @@ final class ThrottleRates {
       copying.addAll(move.from());
       copying.addAll(move.to());
     }
-    String rate = Long.toString(query.bytesPerSecond() / 1000 * 1000 + RATE_ENDING);
+    String rate = Long.toString(query.bytesPerSecond() / 1000 * 1000 + SetOwnThrottles.RATE_ENDING);
     Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
     rates.forEach(
         (id, present) -> {

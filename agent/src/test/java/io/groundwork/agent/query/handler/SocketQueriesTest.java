@@ -1,9 +1,9 @@
 package io.groundwork.agent.query.handler;
 
-import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.download.HostDownloader;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.BufferedReader;
@@ -48,7 +48,8 @@ class SocketQueriesTest {
     try (ServerSocket server = listen()) {
       NodeQuery<?> query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 200);
       String why = "127.0.0.1:" + server.getLocalPort() + ": no answer within 200 ms";
-      assertThat(queryHandler.answer(query)).isEqualTo(new Answer.Failure(why, false, SystemError.NO_ANSWER));
+      assertThat(queryHandler.answer(query))
+          .isEqualTo(new Answer.Failure(why, false, SystemError.NO_ANSWER));
     }
   }
 

@@ -79,10 +79,10 @@ public final class InstallCommand extends HostCommand {
       paramLabel = "RATE",
       converter = ByteRate.class,
       description =
-          "Maximum rate at which each broker copies replicas, for more replicas of a topic or to empty a log directory (default: "
+          "Maximum rate at which each broker copies replicas. Default: "
               + ByteRate.THROTTLE
-              + ").")
-  private long throttle = ByteRate.DEFAULT;
+              + " for more replicas of a topic or to empty a log directory, and no limit after a dead disk.")
+  private @Nullable Long throttle;
 
   @Option(
       names = "--renamed-from",
@@ -145,6 +145,7 @@ public final class InstallCommand extends HostCommand {
       }
     }
     consent = consentAtTerminal(yes);
+    options.copyRate = throttle;
     return super.call();
   }
 
@@ -214,7 +215,8 @@ public final class InstallCommand extends HostCommand {
 
   /** Plans the changes, and refuses them if they are not those of the saved plan. */
   private InstallChange plan(RunContext context, PlanContext hosts) {
-    InstallChange change = InstallChange.of(context, hosts, throttle);
+    InstallChange change =
+        InstallChange.of(context, hosts, throttle == null ? ByteRate.DEFAULT : throttle);
     // The review plans again if this is no repair.
     if (savedPlan != null && (!hosts.isRepair() || change.isRepair())) {
       savedPlan.requireSame(context, change.plan());

@@ -1,9 +1,9 @@
 package io.groundwork.controller.command;
 
-import io.groundwork.agent.error.SystemError;
 import static io.groundwork.controller.command.ReviewScenario.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;

@@ -4,6 +4,7 @@ import static io.groundwork.controller.engine.RunScenario.archive;
 import static io.groundwork.controller.engine.RunScenario.file;
 import static io.groundwork.controller.engine.RunScenario.service;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
@@ -98,7 +99,7 @@ final class ReviewScenario {
       machine.node.answers =
           query ->
               query instanceof NodeQuery.Connect
-                  ? new Answer.Failure("No route to host", false)
+                  ? new Answer.Failure("No route to host", false, SystemError.NO_ROUTE)
                   : own.apply(query);
       machine.node.onApplied = machine.node.onApplied.andThen(applied::add);
       machines.put(host, machine);

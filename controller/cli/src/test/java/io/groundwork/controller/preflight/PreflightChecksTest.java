@@ -1,13 +1,13 @@
 package io.groundwork.controller.preflight;
 
-import io.groundwork.agent.error.SystemError;
-import io.groundwork.agent.condition.EndpointResult;
 import static io.groundwork.controller.fixture.ConditionBuilder.found;
 import static io.groundwork.controller.fixture.ConditionBuilder.unanswered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.PacketFilter;
+import io.groundwork.agent.condition.EndpointResult;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
@@ -43,7 +43,10 @@ class PreflightChecksTest {
     addresses.forEach(
         (name, address) -> conditions.put(name, new ConditionBuilder(name, address, addresses)));
     RequiredConnection.needed(cluster.planContext(), components)
-        .forEach(c -> attempts.put(c, new ConnectionAttempt(c, EndpointResult.OPEN, EndpointResult.OPEN)));
+        .forEach(
+            c ->
+                attempts.put(
+                    c, new ConnectionAttempt(c, EndpointResult.OPEN, EndpointResult.OPEN)));
   }
 
   private List<Finding> all() {
@@ -208,7 +211,10 @@ class PreflightChecksTest {
     attempts.replaceAll(
         (c, attempt) ->
             c.to().equals("node3") && c.portEndpoint().port() == 9092
-                ? new ConnectionAttempt(c, new EndpointResult(SystemError.NO_ANSWER, "no answer within 2000 ms"), EndpointResult.OPEN)
+                ? new ConnectionAttempt(
+                    c,
+                    new EndpointResult(SystemError.NO_ANSWER, "no answer within 2000 ms"),
+                    EndpointResult.OPEN)
                 : attempt);
     conditions.get("node3").firewalls("firewalld");
     assertThat(findings())

@@ -7,6 +7,7 @@ import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,6 +120,15 @@ public interface RollingRestartPolicy {
    */
   default List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
     return List.of();
+  }
+
+  /**
+   * Gives {@link RunControl#copyRate} to the members on these hosts that lack data.
+   *
+   * @return the step that waits for them, and removes the throttle; empty if none was set
+   */
+  default Optional<Step> throttleCopies(RunControl run, Set<String> hosts) {
+    return Optional.empty();
   }
 
   /** Creates the finding for a member that must not start because its data is missing. */

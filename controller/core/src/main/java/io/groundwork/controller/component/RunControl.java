@@ -4,6 +4,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ public interface RunControl {
 
   /** Returns the names of the components that the run may change. */
   Set<String> selectedComponents();
+
+  /** Returns the bytes per second at which a member may copy its data again; empty for no limit. */
+  OptionalLong copyRate();
 
   /** Checks whether a cluster must go through a {@link Stage.Timing#TRANSITION}. */
   boolean hasTransitions(PlanContext planContext);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -17,16 +18,26 @@ import java.util.Set;
  * @param selectedComponents names of the selected components
  * @param forks the maximum number of hosts to work on at the same time
  * @param isDryRun whether the run only says what it would do now, and so waits for no gate
+ * @param copyRate the bytes per second at which a member may copy its data again; empty for no
+ *     limit
  */
 public record RunScope(
-    Set<String> changeableHosts, Set<String> selectedComponents, int forks, boolean isDryRun) {
+    Set<String> changeableHosts,
+    Set<String> selectedComponents,
+    int forks,
+    boolean isDryRun,
+    OptionalLong copyRate) {
 
   public RunScope asDryRun() {
-    return new RunScope(changeableHosts, selectedComponents, forks, true);
+    return new RunScope(changeableHosts, selectedComponents, forks, true, copyRate);
   }
 
   public RunScope withHosts(Set<String> others) {
-    return new RunScope(others, selectedComponents, forks, isDryRun);
+    return new RunScope(others, selectedComponents, forks, isDryRun, copyRate);
+  }
+
+  public RunScope withCopyRate(OptionalLong rate) {
+    return new RunScope(changeableHosts, selectedComponents, forks, isDryRun, rate);
   }
 
   /**
@@ -55,7 +66,7 @@ public record RunScope(
           "--forks " + forks, "expected 1 or more", "Set --forks to 1 or more.");
     }
     Set<String> meant = only.isEmpty() ? Set.copyOf(components) : Set.copyOf(only);
-    return new RunScope(hosts(inventory, limit), meant, forks, false);
+    return new RunScope(hosts(inventory, limit), meant, forks, false, OptionalLong.empty());
   }
 
   /** Words that begin with ! leave out hosts that the others select. */

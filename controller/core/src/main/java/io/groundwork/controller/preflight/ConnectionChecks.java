@@ -1,8 +1,8 @@
 package io.groundwork.controller.preflight;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.error.SystemError;
-import io.groundwork.agent.condition.Condition;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.preflight.NodeConditions.ConnectionAttempt;
@@ -38,7 +38,8 @@ final class ConnectionChecks {
         passed.computeIfAbsent(c.to(), to -> new TreeSet<>()).add(c.portEndpoint().port());
       } else if (!isElsewhere(attempt)) {
         failed
-            .computeIfAbsent(new Way(c.from(), c.to(), explained(attempt)), way -> new ArrayList<>())
+            .computeIfAbsent(
+                new Way(c.from(), c.to(), explained(attempt)), way -> new ArrayList<>())
             .add(new Port(c.portEndpoint().port(), c.what()));
       }
     }
@@ -91,7 +92,11 @@ final class ConnectionChecks {
   private static EndpointResult explained(ConnectionAttempt attempt) {
     EndpointResult result = attempt.result();
     return result.error() == SystemError.REFUSED && !attempt.listener().isOpen()
-        ? new EndpointResult(result.error(), result.why() + ", and no test listener could be opened there: " + attempt.listener().why())
+        ? new EndpointResult(
+            result.error(),
+            result.why()
+                + ", and no test listener could be opened there: "
+                + attempt.listener().why())
         : result;
   }
 

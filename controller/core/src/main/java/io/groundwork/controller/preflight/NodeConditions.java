@@ -1,7 +1,7 @@
 package io.groundwork.controller.preflight;
 
-import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.groundwork.controller.session;
 
-import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import java.util.Base64;

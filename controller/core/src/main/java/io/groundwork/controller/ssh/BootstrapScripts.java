@@ -56,7 +56,8 @@ final class BootstrapScripts {
 
   // $1 agent digest, $2 probe digest, $3 tty or notty.
   // Java encodes file names and arguments by the locale, and CentOS 7 has no C.UTF-8. LANGUAGE=C
-  // keeps the errors of the system in English, in every locale. Below /opt, nothing is started that another user could have put there.
+  // keeps the errors of the system in English, in every locale. Below /opt, nothing is started that
+  // another user could have put there.
   private static final String START =
       """
       PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH; LC_ALL=C; export LC_ALL; umask 022;

@@ -7,9 +7,6 @@ import io.groundwork.controller.ssh.SshDialer.Route;
 import io.groundwork.controller.ssh.SshTarget.Proxy;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.SocketTimeoutException;
 import java.util.Optional;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 

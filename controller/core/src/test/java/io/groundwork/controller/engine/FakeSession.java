@@ -1,9 +1,9 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.facts.Facts;

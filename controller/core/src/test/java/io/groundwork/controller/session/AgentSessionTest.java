@@ -1,11 +1,11 @@
 package io.groundwork.controller.session;
 
-import io.groundwork.agent.condition.EndpointResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.download.ArchiveUrl;
 import io.groundwork.agent.download.BasicLogin;
@@ -155,7 +155,9 @@ class AgentSessionTest {
     assertThat(session.open(endpoints, 10_000)).containsExactly(EndpointResult.OPEN);
     assertThat(session.tryConnections(endpoints, 2000)).containsExactly(EndpointResult.OPEN);
     session.closeListeners();
-    assertThat(session.tryConnections(endpoints, 2000)).extracting(EndpointResult::why).containsExactly("connection refused");
+    assertThat(session.tryConnections(endpoints, 2000))
+        .extracting(EndpointResult::why)
+        .containsExactly("connection refused");
   }
 
   @Test

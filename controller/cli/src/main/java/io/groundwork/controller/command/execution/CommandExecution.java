@@ -26,6 +26,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -151,11 +152,15 @@ public final class CommandExecution {
     }
     RunScope scope =
         RunScope.of(
-            inventory,
-            componentRegistry.components().keySet(),
-            options.limit,
-            options.only,
-            options.forks);
+                inventory,
+                componentRegistry.components().keySet(),
+                options.limit,
+                options.only,
+                options.forks)
+            .withCopyRate(
+                options.copyRate == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(options.copyRate));
     if (commandKind == CommandKind.PLAN || commandKind == CommandKind.PLAN_OVERVIEW) {
       scope = scope.asDryRun();
     }

@@ -124,6 +124,9 @@ public final class GlobalOptions {
       description = "Show the version.")
   boolean version;
 
+  /** The --throttle of a command that lets members copy their data again; null for no limit. */
+  public @Nullable Long copyRate;
+
   /** Kept here, so that a command that reads the inventory repeatedly runs each program once. */
   final SecretPrograms secretPrograms = SecretPrograms.allowed();
 

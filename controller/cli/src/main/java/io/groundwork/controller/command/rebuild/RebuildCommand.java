@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.TerminalPrompt;
@@ -84,6 +85,14 @@ public final class RebuildCommand implements Callable<Integer> {
   private @Nullable String replica;
 
   @Option(
+      names = "--throttle",
+      paramLabel = "RATE",
+      converter = ByteRate.class,
+      description =
+          "Maximum rate at which the broker copies its replicas, such as 50MB/s (default: no limit).")
+  private @Nullable Long throttle;
+
+  @Option(
       names = "--dry-run",
       description = "Show the plan and change nothing. Exit code 2 if something would change.")
   private boolean dryRun;
@@ -91,11 +100,12 @@ public final class RebuildCommand implements Callable<Integer> {
   @Option(
       names = "--yes",
       description =
-          "Do not ask if the host gets edits that the others do not have yet, or loses a replica. Scripts without a terminal are not asked.")
+          "Do not ask if the host gets edits that the others do not have yet, loses a replica, or copies 1 GB without a throttle. Scripts without a terminal are not asked.")
   private boolean yes;
 
   @Override
   public Integer call() {
+    options.copyRate = throttle;
     CommandExecution commandExecution =
         new CommandExecution(options, dryRun ? CommandKind.PLAN : CommandKind.INSTALL);
     if (!options.limit.isEmpty() || !options.only.isEmpty()) {

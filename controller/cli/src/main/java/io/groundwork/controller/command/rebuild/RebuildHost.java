@@ -16,6 +16,7 @@ import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.CopyThrottles;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.Preflight;
@@ -112,7 +113,9 @@ final class RebuildHost {
           new FormerMembership(context, planContext, host, List.of())
               .withRegistration(plan, recoveries);
       GateRunner gates = new GateRunner(context, whole.phaseList()).withTimeouts(this::timeout);
-      new RunningHost(context, host.name(), whole, gates).verify();
+      boolean hasCopied =
+          !options.dryRun() && review.resume(() -> new CopyThrottles(context).resume(plan));
+      new RunningHost(context, host.name(), whole, gates).verify(hasCopied);
       if (!options.dryRun()) {
         review.confirm(options.consent());
         new KeyRetirement(new StageControl(context)).lockOut(planContext);
@@ -141,8 +144,11 @@ final class RebuildHost {
           new OtherDisks(context, planContext, host).findings(options.acceptedLosses()));
     }
     context.stopAtError(lost.findings(options.acceptedLosses()));
-    List<String> question =
-        isConfirmed ? List.of() : PendingEdits.announce(context, planContext, host.name());
+    List<String> question = new ArrayList<>();
+    if (!isConfirmed) {
+      question.addAll(PendingEdits.announce(context, planContext, host.name()));
+      question.addAll(CopyNotice.announce(context, host.name(), away));
+    }
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
     FormerMembership former = new FormerMembership(context, planContext, host, away);
@@ -166,6 +172,9 @@ final class RebuildHost {
             gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
     review.forgetData(lost.all());
     keys.record();
+    if (context.scope().copyRate().isEmpty()) {
+      new CopyThrottles(context).resume(plan);
+    }
     new StageRunner(context, gateRunner.withTimeouts(this::timeout))
         .finish(former.withRegistration(plan, recoveries));
     review.recordData();

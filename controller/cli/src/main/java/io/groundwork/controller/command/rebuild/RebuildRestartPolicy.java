@@ -3,9 +3,12 @@ package io.groundwork.controller.command.rebuild;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Starts members during a rebuild without checking that they have their data. The rebuild has run
@@ -32,6 +35,11 @@ record RebuildRestartPolicy(RollingRestartPolicy rollingRestartPolicy)
   @Override
   public List<Gate> startGates(String host) {
     return rollingRestartPolicy.rebuildGates(host);
+  }
+
+  @Override
+  public Optional<Step> throttleCopies(RunControl run, Set<String> hosts) {
+    return rollingRestartPolicy.throttleCopies(run, hosts);
   }
 
   @Override

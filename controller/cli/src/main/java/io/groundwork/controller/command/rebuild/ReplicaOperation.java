@@ -45,7 +45,12 @@ record ReplicaOperation(String host, String partition, boolean dryRun, UserConse
                         "the id of a broker is neither in the inventory nor on its disk",
                         "Run install first."));
     ReplicaReplacement replacement =
-        new ReplicaReplacement(new StageControl(context), steps, host, partition, ByteRate.DEFAULT);
+        new ReplicaReplacement(
+            new StageControl(context),
+            steps,
+            host,
+            partition,
+            context.scope().copyRate().orElse(ByteRate.DEFAULT));
     if (dryRun) {
       replacement.reportPlan();
     } else {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 record RunningHost(RunContext context, String name, ClusterPlan plan, GateRunner gateRunner) {
 
-  void verify() {
+  void verify(boolean hasCopied) {
     if (plan.hasDrift()) {
       plan.report(context, true);
       throw context.refuse(
@@ -55,7 +55,11 @@ record RunningHost(RunContext context, String name, ClusterPlan plan, GateRunner
       throw new RunAbortedException("a gate is closed");
     }
     context.note(
-        name, "", "nothing to do: the machine was not reinstalled, or it has already been rebuilt");
+        name,
+        "",
+        hasCopied
+            ? "the host has copied the rest, and is back in its cluster"
+            : "nothing to do: the machine was not reinstalled, or it has already been rebuilt");
     context.hostOutcomes().markComplete(name);
   }
 

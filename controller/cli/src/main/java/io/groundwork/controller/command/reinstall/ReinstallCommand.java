@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.reinstall;
 
+import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
@@ -76,6 +77,14 @@ public final class ReinstallCommand implements Callable<Integer> {
   private boolean abandon;
 
   @Option(
+      names = "--throttle",
+      paramLabel = "RATE",
+      converter = ByteRate.class,
+      description =
+          "Maximum rate at which each broker copies its replicas, such as 50MB/s (default: no limit).")
+  private @Nullable Long throttle;
+
+  @Option(
       names = "--dry-run",
       description =
           "Show the order, and what each machine keeps, copies and loses. Needs no program. Exit code 2 if a machine is due.")
@@ -95,6 +104,7 @@ public final class ReinstallCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    options.copyRate = throttle;
     CommandExecution execution =
         new CommandExecution(options, dryRun ? CommandKind.PLAN_OVERVIEW : CommandKind.RESTART);
     if (!options.only.isEmpty()) {

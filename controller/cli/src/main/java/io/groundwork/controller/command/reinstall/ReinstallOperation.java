@@ -188,11 +188,11 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
         review.require(
             hosts, all -> announce(context, copies, ReinstallRound.of(context, all, due)));
     if (options.dryRun()) {
-      round.costs().forEach(sentence -> context.note(null, COMPONENT, sentence));
+      round.costs(context).forEach(sentence -> context.note(null, COMPONENT, sentence));
       return hosts;
     }
     keys.prepare();
-    review.confirm(options.consent(), round.costs());
+    review.confirm(options.consent(), round.costs(context));
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
     copies.write(begun);
     return new RebootOrder(context, round.preflight().services())

@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootPreflight;
+import io.groundwork.controller.command.rebuild.CopyNotice;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
@@ -131,10 +132,17 @@ record ReinstallRound(
   }
 
   /** Returns the sentences that say what the round costs. */
-  List<String> costs() {
+  List<String> costs(RunContext context) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "Everything on the system disks of " + String.join(", ", names()) + " will be lost.");
+    long copied =
+        surveys.stream()
+            .flatMap(each -> each.copiedAgain().values().stream())
+            .reduce(0L, Long::sum);
+    if (copied > 0) {
+      sentences.add(new CopyNotice("them", copied).sentence(context));
+    }
     if (surveys.stream().anyMatch(each -> !each.facts().former().isEmpty())) {
       sentences.add("The adopted cluster can then no longer be handed back.");
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReinstallRecordTest {
@@ -33,6 +34,21 @@ class ReinstallRecordTest {
 
     assertThat(record.round()).isEqualTo(new ReinstallRecord.Round(3, List.of("10.0.0.14"), false));
     assertThat(record.file().content()).isEqualToIgnoringWhitespace(text);
+  }
+
+  @Test
+  void aRemovedHostLeavesNoPlaceInTheRound() throws IOException {
+    ReinstallRecord record =
+        ReinstallRecord.parse(
+            Files.readString(Path.of("src/test/resources/reinstall-round-2/reinstall-round")));
+
+    ReinstallRecord rest = record.without(Set.of("10.0.0.12", "10.0.0.14"));
+
+    assertThat(record.hosts()).containsKey("10.0.0.12");
+    assertThat(rest.hosts()).isNotEmpty().doesNotContainKeys("10.0.0.12", "10.0.0.14");
+    assertThat(rest.round().pending()).isEmpty();
+    assertThat(rest.serial()).isGreaterThan(record.serial());
+    assertThat(rest.without(Set.of("10.0.0.12"))).isEqualTo(rest);
   }
 
   @Test

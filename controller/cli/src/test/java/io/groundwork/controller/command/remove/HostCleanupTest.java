@@ -19,6 +19,7 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,7 +161,11 @@ class HostCleanupTest {
     RunInputs runInputs = new RunScenario(cluster).inputs();
     RunScope scope =
         new RunScope(
-            runInputs.inventory().hosts().keySet(), runInputs.components().keySet(), 8, false);
+            runInputs.inventory().hosts().keySet(),
+            runInputs.components().keySet(),
+            8,
+            false,
+            OptionalLong.empty());
     Cancellation cancellation = new Cancellation();
     HostOutcomes hostOutcomes = new HostOutcomes(Set.of());
     HostExecutor executor = new HostExecutor(1);

@@ -1,8 +1,8 @@
 package io.groundwork.controller.command.remove;
 
-import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionLayout;
 import io.groundwork.agent.query.KafkaQuery;

@@ -1,9 +1,9 @@
 package io.groundwork.controller.command.remove;
 
-import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.remove.HostGoneCheck.HostUnreachableGate;
@@ -90,15 +90,21 @@ class RemoveDeadHostOperationTest {
 
   @Test
   void aHostIsUnreachableOnlyIfNoPortAnswers() {
-    Answer late = new Answer.Failure("10.77.0.11:9092: no answer within 1500 ms", false, SystemError.NO_ANSWER);
-    Answer dead = new Answer.Failure("10.77.0.11:9092: No route to host", false, SystemError.NO_ROUTE);
+    Answer late =
+        new Answer.Failure(
+            "10.77.0.11:9092: no answer within 1500 ms", false, SystemError.NO_ANSWER);
+    Answer dead =
+        new Answer.Failure("10.77.0.11:9092: No route to host", false, SystemError.NO_ROUTE);
 
     assertThat(checkUnreachable(late)).isInstanceOf(Verdict.Pass.class);
     assertThat(checkUnreachable(dead)).isInstanceOf(Verdict.Pass.class);
     assertThat(checkUnreachable(new Answer.Text("")))
         .isEqualTo(
             new Verdict.Never("10.77.0.11:9092 accepts connections: the machine is still running"));
-    assertThat(checkUnreachable(new Answer.Failure("10.77.0.11:9092: connection refused", false, SystemError.REFUSED)))
+    assertThat(
+            checkUnreachable(
+                new Answer.Failure(
+                    "10.77.0.11:9092: connection refused", false, SystemError.REFUSED)))
         .isEqualTo(
             new Verdict.Never(
                 "10.77.0.11:9092 refuses connections: a machine is running at this address"));
@@ -122,7 +128,8 @@ class RemoveDeadHostOperationTest {
               assertThat(from).isEqualTo("node2");
               return query instanceof NodeQuery.Connect to && to.port() == 9092
                   ? second
-                  : new Answer.Failure("10.77.0.11:22: no answer within 1500 ms", false, SystemError.NO_ANSWER);
+                  : new Answer.Failure(
+                      "10.77.0.11:22: no answer within 1500 ms", false, SystemError.NO_ANSWER);
             });
   }
 

@@ -1,8 +1,8 @@
 package io.groundwork.controller.command.repair;
 
-import io.groundwork.agent.error.SystemError;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 final class SimulatedKafka {
   private static final String LOG = SimulatedHost.LOGS + "/orders-0/log";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final Answer REFUSED = new Answer.Failure("connection refused", false, SystemError.REFUSED);
+  private static final Answer REFUSED =
+      new Answer.Failure("connection refused", false, SystemError.REFUSED);
   private static final Answer DONE = new Answer.Text("done");
 
   /** In the order of their brokers' ids. */

@@ -202,6 +202,22 @@ class OwnedTopicsTest {
   }
 
   @Test
+  void afterAStopAGatePrecedesTheLowerDefault() {
+    cluster.stop();
+    cluster.hosts.set("/components/kafka/properties", "{log.retention.ms: 3600000}");
+
+    assertThat(cluster.hosts.phases("kafka"))
+        .map(Phase::title)
+        .containsSubsequence("Start", "Review", "Lower retention");
+    assertThat(cluster.hosts.gates("kafka"))
+        .filteredOn(OwnershipGuard.class::isInstance)
+        .map(gate -> gate.check(cluster).why())
+        .singleElement()
+        .asString()
+        .contains("the brokers' new default would delete messages of history");
+  }
+
+  @Test
   void aChangeThatConcernsNoOwnerAsksNothing() {
     assertThat(cluster.reviewBrokers()).isEmpty();
     assertThat(cluster.queries).isEmpty();

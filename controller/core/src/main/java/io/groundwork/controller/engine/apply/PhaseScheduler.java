@@ -41,7 +41,7 @@ public final class PhaseScheduler {
     PlanContext planContext = plan.planContext();
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
     context.sessionPool().onLoss(context::handleHostLoss);
-    List<Phase> phases = plan.phaseList().phases();
+    List<Phase> phases = new CopyThrottles(context).addTo(plan.phaseList().phases());
     Set<String> hosts = planContext.facts().keySet();
     GateDependencies gateSchedule =
         new GateDependencies(

@@ -18,6 +18,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public record StageControl(RunContext context) implements RunControl {
   @Override
   public NodeQueries nodeQueries() {
     return context.sessionPool();
+  }
+
+  @Override
+  public OptionalLong copyRate() {
+    return context.scope().copyRate();
   }
 
   @Override

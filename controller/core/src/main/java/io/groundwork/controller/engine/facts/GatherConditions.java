@@ -1,9 +1,9 @@
 package io.groundwork.controller.engine.facts;
 
-import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
+import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
@@ -123,7 +123,8 @@ public final class GatherConditions {
                 List<RequiredConnection> own = tries.getOrDefault(from, List.of());
                 for (int i = 0; i < own.size(); i++) {
                   RequiredConnection c = own.get(i);
-                  EndpointResult listener = listeners.getOrDefault(c.portEndpoint(), EndpointResult.OPEN);
+                  EndpointResult listener =
+                      listeners.getOrDefault(c.portEndpoint(), EndpointResult.OPEN);
                   attempts.add(new ConnectionAttempt(c, results.get(i), listener));
                 }
               });

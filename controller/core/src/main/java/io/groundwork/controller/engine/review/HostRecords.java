@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the hosts' copies of {@link InstalledHosts} up to date during one run. */
@@ -171,6 +172,35 @@ final class HostRecords {
     advance(next);
     staying.forEach(host -> put(files, host, record));
     return files;
+  }
+
+  /**
+   * Returns the files that take a removed host out of the round of reinstalls, by host. A later one
+   * at its address would otherwise inherit its place. Call it after {@link #removed}.
+   */
+  Map<String, Resource> roundWithout(Target target) {
+    if (command != ChangingCommand.REMOVE_HOST && command != ChangingCommand.REMOVE_DEAD_HOST) {
+      return Map.of();
+    }
+    Set<String> addresses =
+        inventory.hosts().values().stream()
+            .filter(host -> target.hosts().contains(host.name()))
+            .filter(host -> record.find(inventory, host).isEmpty())
+            .map(Host::address)
+            .collect(Collectors.toSet());
+    ReinstallRecord round = ReinstallRecord.newest(context, facts);
+    ReinstallRecord rest = round.without(addresses);
+    return rest.equals(round)
+        ? Map.of()
+        : facts.keySet().stream()
+            .filter(context.changeableHosts()::contains)
+            .filter(
+                host ->
+                    facts
+                        .getOrDefault(host, Facts.NONE)
+                        .files()
+                        .containsKey(ReinstallRecord.EVIDENCE))
+            .collect(Collectors.toMap(host -> host, host -> rest.file()));
   }
 
   private void advance(InstalledHosts next) {

@@ -30,7 +30,7 @@ record PendingReinstalls(RunContext context, PlanContext hosts) {
             host ->
                 command != ChangingCommand.REBUILD
                     || (target.hosts().contains(host.name()) && awaitsWipe(host, record.of(host))))
-        // The entry of a removed host stays, and a new one may have its address.
+        // Version 1.3.0 kept the entry of a removed host, and a new one may have its address.
         .filter(
             host -> installed.serial() == 0 || installed.find(hosts.inventory(), host).isPresent())
         .map(host -> finding(host, record.of(host)))

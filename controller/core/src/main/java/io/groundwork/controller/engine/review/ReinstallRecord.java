@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -176,6 +177,17 @@ public record ReinstallRecord(
     Map<String, HostProgress> all = new TreeMap<>(hosts);
     all.put(host.address(), progress);
     return new ReinstallRecord(FORMAT, serial + 1, all, null, round);
+  }
+
+  /** Returns the record without hosts that have left; this one if it does not know them. */
+  public ReinstallRecord without(Set<String> addresses) {
+    Map<String, HostProgress> rest = new TreeMap<>(hosts);
+    List<String> pending = new ArrayList<>(round.pending);
+    boolean wasPending = pending.removeAll(addresses);
+    return rest.keySet().removeAll(addresses) || wasPending
+        ? new ReinstallRecord(
+            FORMAT, serial + 1, rest, lockOut, new Round(round.number, pending, round.abandoned))
+        : this;
   }
 
   public ReinstallRecord withLockOut(@Nullable String digest) {

@@ -66,5 +66,6 @@ record RunRecords(
           command == ChangingCommand.REMOVE_HOST);
     }
     cluster.apply(List.of(hosts.removed(target)));
+    cluster.apply(List.of(hosts.roundWithout(target)));
   }
 }

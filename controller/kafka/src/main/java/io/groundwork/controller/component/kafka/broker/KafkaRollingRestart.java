@@ -5,6 +5,7 @@ import io.groundwork.controller.component.GroupRestartPolicy;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.StopCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -17,10 +18,12 @@ import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.logins.ProviderAnswers;
+import io.groundwork.controller.component.kafka.moves.ThrottledCopies;
 import io.groundwork.controller.component.kafka.partitions.AwayBrokers;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.partitions.LeadersReturned;
 import io.groundwork.controller.component.kafka.partitions.OfflineDirectories;
+import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.RunningReassignment;
 import io.groundwork.controller.component.kafka.partitions.UnprotectedTopics;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
@@ -66,6 +69,12 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
                 .thenComparingInt(Broker::id))
         .map(Broker::name)
         .toList();
+  }
+
+  @Override
+  public Optional<Step> throttleCopies(RunControl run, Set<String> hosts) {
+    return PartitionMoveSteps.of(planContext)
+        .flatMap(all -> ThrottledCopies.begin(run, all, hosts));
   }
 
   /** These brokers restart first: no other may stop before their replicas are in sync again. */

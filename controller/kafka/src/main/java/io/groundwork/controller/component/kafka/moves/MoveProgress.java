@@ -136,7 +136,7 @@ final class MoveProgress {
     return time < SHORTEST_WINDOW.toNanos() ? 0 : Math.round(change * 1e9 / time);
   }
 
-  private boolean isAdvancing() {
+  boolean isAdvancing() {
     return nanos.getAsLong() - lastRecord < WINDOW.toNanos() / 2;
   }
 

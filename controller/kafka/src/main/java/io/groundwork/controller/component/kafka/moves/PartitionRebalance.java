@@ -194,7 +194,8 @@ public final class PartitionRebalance {
   private boolean mayBeThrottled() {
     try {
       Answer.Throttled own =
-          new ReplicaSteps(reassignmentGates.brokers()).throttles(context.nodeQueries());
+          UnreadableException.expect(
+              new ReplicaSteps(reassignmentGates.brokers()).ownThrottles(context.nodeQueries()));
       return !own.brokers().isEmpty() || !own.topics().isEmpty();
     } catch (UnreadableException e) {
       return true; // The step that removes them asks again, and reports a failure.

@@ -70,7 +70,8 @@ final class PendingMoves {
   }
 
   private void read(Map<String, TopicSettings> declared, Reach reach) throws UnreadableException {
-    Answer.Throttled own = new ReplicaSteps(brokers).throttles(nodeQueries);
+    Answer.Throttled own =
+        UnreadableException.expect(new ReplicaSteps(brokers).ownThrottles(nodeQueries));
     hasOwnThrottles = !own.brokers().isEmpty() || !own.topics().isEmpty();
     counts = ReplicaCounts.read(brokers, declared, nodeQueries);
     refusals.addAll(counts.refusals());

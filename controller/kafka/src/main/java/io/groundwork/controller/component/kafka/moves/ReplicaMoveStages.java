@@ -208,6 +208,7 @@ public final class ReplicaMoveStages implements LiveStages {
           if (!moves.isEmpty()) {
             mover(pending).awaitMoves(moves);
           }
+          ThrottledCopies.begin(run, pending.steps(), reach.hosts()).ifPresent(run::run);
           mover(pending).unthrottle();
           new MoveReport(run, pending.steps()).leftThrottles(Outcome.CHANGED);
         };

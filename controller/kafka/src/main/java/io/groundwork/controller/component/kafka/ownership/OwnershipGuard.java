@@ -43,12 +43,16 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
    * accounts it is also a second look, because a connector can appear after the review.
    */
   public Optional<Phase> gate() {
-    boolean isDeferred =
-        !ClusterTopics.canBeRead(asked)
-            && (topics().mayConflict() || ports((component, host) -> true).exist());
-    return (isDeferred || removesOthers()) && !asked.isNew(planContext)
+    return (isDeferred() || removesOthers()) && !asked.isNew(planContext)
         ? Optional.of(phase())
         : Optional.empty();
+  }
+
+  private boolean isDeferred() {
+    return !ClusterTopics.canBeRead(asked)
+        && (topics().mayConflict()
+            || ports((component, host) -> true).exist()
+            || RetentionChange.of(planContext, asked).hasUncheckedOwners());
   }
 
   @Override
@@ -66,11 +70,9 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
     // The review has found the services that --only and --limit leave out.
     ClosingPorts ports = ports((component, host) -> true);
     Set<String> removed = removesOthers() ? removedPrincipals(nodeQueries) : Set.of();
-    boolean isDeferred =
-        !ClusterTopics.canBeRead(asked) && (topics().mayConflict() || ports.exist());
-    return removed.isEmpty() && !isDeferred
+    return removed.isEmpty() && !isDeferred()
         ? List.of()
-        : conflicts(KafkaOwnership.read(planContext, asked, nodeQueries), removed, ports);
+        : readConflicts(removed, ports, nodeQueries);
   }
 
   /**
@@ -108,6 +110,11 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
     if (removed.isEmpty() && !ports.exist() && !topics().mayConflict() && !defaults.isLower()) {
       return List.of();
     }
+    return readConflicts(removed, ports, nodeQueries);
+  }
+
+  private List<Finding> readConflicts(
+      Set<String> removed, ClosingPorts ports, NodeQueries nodeQueries) throws IOException {
     KafkaOwnership owned = KafkaOwnership.read(planContext, asked, nodeQueries);
     List<Finding> found = conflicts(owned, removed, ports);
     List<String> withState =
@@ -116,7 +123,7 @@ public record OwnershipGuard(PlanContext planContext, Brokers asked) implements 
             .map(Topic::name)
             .distinct()
             .toList();
-    for (String name : defaults.shortened(withState, nodeQueries)) {
+    for (String name : RetentionChange.of(planContext, asked).shortened(withState, nodeQueries)) {
       found.add(OwnedTopics.lowerDefault(owned.topic(name).orElseThrow()));
     }
     return found;

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.partitions;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.ReplicaPlace;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.controller.component.Gate;
@@ -12,7 +13,6 @@ import io.groundwork.controller.component.kafka.cluster.BrokerRegistered;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
 import io.groundwork.controller.component.kafka.cluster.OneController;
-import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.inventory.value.Version;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,10 +81,8 @@ public record ReplicaSteps(Brokers brokers) {
   }
 
   /** Reads what {@link #throttleStep} has set, also in an earlier run. */
-  public Answer.Throttled throttles(NodeQueries nodeQueries) throws UnreadableException {
-    return UnreadableException.expect(
-        nodeQueries.ask(
-            brokers.queryHost(),
-            new ReplicaQuery.ReadOwnThrottles(brokers.servers(), READ_MILLIS)));
+  public QueryResult<Answer.Throttled> ownThrottles(NodeQueries nodeQueries) {
+    return nodeQueries.ask(
+        brokers.queryHost(), new ReplicaQuery.ReadOwnThrottles(brokers.servers(), READ_MILLIS));
   }
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.partitions;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.query.TopicState;
@@ -84,8 +85,11 @@ record ReplicationThrottles(Brokers brokers, NodeQueries nodeQueries) {
   private static StallCause cause(Lag lag, Broker broker, Setting rate) {
     String command =
         new StoredSettingCommand(Broker.NAME, broker.servers()).delete(broker.id(), rate);
+    // The run that waits may have set it on purpose.
+    boolean isOwn =
+        rate.value() == null || rate.value().endsWith(String.valueOf(SetOwnThrottles.RATE_ENDING));
     return StallCause.of(
-        StallCause.Effect.DELAYS,
+        isOwn ? StallCause.Effect.UNCERTAIN : StallCause.Effect.DELAYS,
         lag.follower().name(),
         "throttled",
         "its replication is throttled: %s has %s%s"

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.topics.DefaultRetention.FirstStart;
 import io.groundwork.controller.component.shared.setting.SettingOverride;
 import io.groundwork.inventory.Host;
@@ -34,11 +35,18 @@ public final class RetentionChange {
   private final Map<String, LowerDefault> byHost;
   private final Map<String, WantedTopic> listed = new TreeMap<>();
 
+  /** Whether components own topics, which the review cannot compare because no broker runs. */
+  private final boolean hasUncheckedOwners;
+
   private RetentionChange(
       PlanContext planContext, Brokers brokers, Map<String, LowerDefault> byHost) {
     this.brokers = brokers;
     this.byHost = byHost;
     byHost.values().removeIf(each -> !each.isLower());
+    hasUncheckedOwners =
+        byHost.values().stream().anyMatch(each -> each.source() == LowerDefault.DefaultSource.EDIT)
+            && !ClusterTopics.canBeRead(brokers)
+            && !KafkaOwnership.known(planContext).topics().isEmpty();
     if (!byHost.isEmpty()) {
       ListedTopic.all(planContext.inventory())
           .forEach(each -> listed.put(each.name(), each.wanted()));
@@ -108,8 +116,13 @@ public final class RetentionChange {
   /** Returns the gate before the first such start; none if no message depends on the cluster. */
   public List<Gate> gates() {
     List<DefaultRetention> guarded =
-        defaults(Set.of()).stream().filter(DefaultRetention::needsGate).toList();
+        defaults(Set.of()).stream().filter(each -> hasUncheckedOwners || each.needsGate()).toList();
     return guarded.isEmpty() ? List.of() : List.of(new TopicsSpared(brokers, guarded));
+  }
+
+  /** Checks whether a gate must compare the lower default with the topics of components. */
+  public boolean hasUncheckedOwners() {
+    return hasUncheckedOwners;
   }
 
   /** Checks whether any broker gets a lower default. */

@@ -1,0 +1,236 @@
+package io.groundwork.controller.component.kafka.moves;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.Answer.PartitionLayout;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.PartitionMove;
+import io.groundwork.agent.topics.TopicReader;
+import io.groundwork.controller.component.NodeChanges;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaStep;
+import io.groundwork.controller.component.kafka.moves.MoveProgress.Unfinished;
+import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
+import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
+import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.report.Format;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Throttles brokers that copy their own replicas again, as if these were moving to them, and waits
+ * until they are in sync.
+ *
+ * <p>A stopped broker cannot be given a rate, so its leaders are throttled before it starts, and it
+ * is once it has registered. A partition with fewer in-sync replicas than its minimum rejects
+ * producers, and is left out for as long as that holds. The moves of an interrupted run stay
+ * throttled.
+ */
+public final class ThrottledCopies implements KafkaStep {
+  private static final int LAYOUT_MILLIS = 30_000;
+
+  private final Brokers brokers;
+  private final List<Integer> receivers;
+  private final long bytesPerSecond;
+  private final MoveProgress progress;
+  private final MoveReport report;
+  private final Map<String, Integer> minimums = new HashMap<>();
+  private @Nullable Throttles inForce;
+
+  /** The throttled replicas, and the running brokers, which are those that have a rate. */
+  private record Throttles(List<PartitionMove> moves, List<Integer> running) {}
+
+  private ThrottledCopies(RunControl run, PartitionMoveSteps steps, Set<String> hosts, long rate) {
+    this.brokers = steps.brokers();
+    this.receivers =
+        brokers.reachable().stream()
+            .filter(each -> hosts.contains(each.name()))
+            .map(Broker::id)
+            .toList();
+    this.bytesPerSecond = rate;
+    this.report = new MoveReport(run, steps);
+    this.progress = new MoveProgress(run::nanos, rate, report::note);
+  }
+
+  /**
+   * Gives the run's rate to the copies of the brokers on some hosts. Without a rate or a copy, it
+   * removes the throttles that an interrupted run has left for them.
+   *
+   * @return the step that follows the copies to their end; empty if none is throttled
+   */
+  public static Optional<Step> begin(RunControl run, PartitionMoveSteps steps, Set<String> hosts) {
+    if (!ClusterTopics.canBeRead(steps.brokers())) {
+      return Optional.empty();
+    }
+    ThrottledCopies copies = new ThrottledCopies(run, steps, hosts, run.copyRate().orElse(0));
+    try {
+      if (run.copyRate().isPresent()
+          && !copies.copies(copies.layout(run.nodeQueries())).isEmpty()) {
+        run.run(copies.new FirstThrottles());
+        return Optional.of(copies);
+      }
+      if (copies.areLeftOver(run.nodeQueries())) {
+        run.run(copies.throttleStep(List.of()));
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      // The repair may be what lets the cluster answer again. The step then throttles it.
+      return run.copyRate().isPresent() ? Optional.of(copies) : Optional.empty();
+    }
+  }
+
+  private boolean areLeftOver(NodeQueries nodeQueries) throws IOException {
+    Answer.Throttled own = new ReplicaSteps(brokers).ownThrottles(nodeQueries).orThrow();
+    return !(own.brokers().isEmpty() && own.topics().isEmpty())
+        && PartitionMover.movesInProgress(layout(nodeQueries)).isEmpty();
+  }
+
+  @Override
+  public Brokers brokers() {
+    return brokers;
+  }
+
+  @Override
+  public String name() {
+    return "replicas copied";
+  }
+
+  @Override
+  public boolean opensGates() {
+    return true;
+  }
+
+  /** {@link MoveProgress} ends a wait without progress. */
+  @Override
+  public Duration timeout() {
+    return MoveProgress.UNLIMITED;
+  }
+
+  @Override
+  public boolean isAdvancing() {
+    return progress.isAdvancing();
+  }
+
+  @Override
+  public Verdict run(NodeChanges nodeChanges) {
+    try {
+      Answer.Layout layout = layout(nodeChanges);
+      Unfinished left = Unfinished.of(copies(layout), layout);
+      progress.add(left);
+      report.progress(left.moving(), left.left(), progress.timeFor(left.left()));
+      Verdict throttled = throttle(layout, nodeChanges);
+      return progress.judge(
+          left.moving() == 0
+              ? throttled
+              : new Verdict.NotYet(Format.count(left.moving(), "partition") + " to copy"));
+    } catch (IOException e) {
+      return progress.judge(new Verdict.NotYet(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private Answer.Layout layout(NodeQueries nodeQueries) throws IOException {
+    var query =
+        new KafkaQuery.Layout(
+            brokers.endpoints(), List.of(), KafkaQuery.Layout.Selection.UNHEALTHY, LAYOUT_MILLIS);
+    return nodeQueries.ask(brokers.queryHost(), query).orThrow();
+  }
+
+  /** Returns each copy as a move from the in-sync replicas to these and the receivers. */
+  private List<PartitionMove> copies(Answer.Layout layout) {
+    List<PartitionMove> copies = new ArrayList<>();
+    for (PartitionLayout each : layout.partitions()) {
+      List<Integer> from = each.inSync().stream().sorted().toList();
+      List<Integer> to =
+          Stream.concat(from.stream(), each.replicas().stream().filter(receivers::contains))
+              .distinct()
+              .toList();
+      if (each.leader() >= 0 && !each.isMoving() && to.size() > from.size()) {
+        copies.add(new PartitionMove(each.topic(), each.number(), from, to));
+      }
+    }
+    return copies;
+  }
+
+  private Verdict throttle(Answer.Layout layout, NodeChanges nodeChanges) throws IOException {
+    List<PartitionMove> moves = new ArrayList<>(copies(layout));
+    readMinimums(moves, nodeChanges);
+    moves.removeIf(each -> each.from().size() < minimums.getOrDefault(each.topic(), 1));
+    List<PlannedMove> others = PartitionMover.movesInProgress(layout);
+    if (!others.isEmpty()) {
+      List<String> own = new ReplicaSteps(brokers).ownThrottles(nodeChanges).orThrow().topics();
+      others.stream()
+          .map(PlannedMove::move)
+          .filter(each -> own.contains(each.topic()))
+          .forEach(moves::add);
+    }
+    Throttles wanted = new Throttles(moves, layout.brokers());
+    if (!wanted.equals(inForce)) {
+      Verdict set = throttleStep(moves).run(nodeChanges);
+      inForce = set instanceof Verdict.Pass ? wanted : null;
+      if (inForce == null) {
+        throw new IOException("the throttles cannot be changed: " + set.why());
+      }
+    }
+    return new Verdict.Pass(Format.count(moves.size(), "partition") + " throttled");
+  }
+
+  private void readMinimums(List<PartitionMove> copies, NodeQueries nodeQueries)
+      throws IOException {
+    List<String> unknown =
+        copies.stream()
+            .map(PartitionMove::topic)
+            .distinct()
+            .filter(topic -> !minimums.containsKey(topic))
+            .toList();
+    for (List<String> some : TopicReader.batches(unknown)) {
+      ClusterTopics.reader(brokers, nodeQueries)
+          .describe(some)
+          .byName()
+          .forEach((topic, state) -> minimums.put(topic, state.minInSync()));
+    }
+  }
+
+  private Step throttleStep(List<PartitionMove> moves) {
+    return new ReplicaSteps(brokers).throttleStep(bytesPerSecond, moves, List.of());
+  }
+
+  /** Sets the throttles once, before a stopped broker starts. */
+  private final class FirstThrottles implements KafkaStep {
+    @Override
+    public Brokers brokers() {
+      return brokers;
+    }
+
+    @Override
+    public String name() {
+      return "copies throttled";
+    }
+
+    @Override
+    public Duration timeout() {
+      return Duration.ofMinutes(3);
+    }
+
+    @Override
+    public Verdict run(NodeChanges nodeChanges) {
+      try {
+        return throttle(layout(nodeChanges), nodeChanges);
+      } catch (IOException e) {
+        return new Verdict.NotYet(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+}
