@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -150,17 +149,15 @@ class HealthIT {
           .containsExactly("node2");
       assertThat(run(3, "status")).contains("node2 mtu");
       ClusterReplicas.get(writing);
-    }
-    RunningCommand waiting =
-        Groundwork.start("rebalance", "--yes", "-i", inventory.write().toString());
-    try {
-      Pattern why = Pattern.compile("node2 · stalled · .* large packets do not arrive");
-      assertTimeoutPreemptively(Duration.ofSeconds(75), () -> waiting.awaitOutput(why));
+      assertThat(run(3, "verify")).containsPattern("Why: node2 · .* large packets do not arrive");
       lab.asRoot("node2", "nft flush ruleset");
-      waiting.await(Duration.ofMinutes(2)).expectExit(0);
-    } finally {
-      System.out.println(waiting.outputSoFar());
-      waiting.kill();
+      assertTimeoutPreemptively(
+          Duration.ofMinutes(2),
+          () -> {
+            while (cluster.inSync("wide").get(0).size() < 3) {
+              Thread.sleep(200);
+            }
+          });
     }
     run(0, "verify");
     assertThat(lab.asRoot("node2", "journalctl -u kafka -u kafka-controller"))
