@@ -150,6 +150,7 @@ final class KafkaHandlers {
     table.on(
         TopicQuery.Usage.class,
         (q, time) -> new KafkaUsageReader(admin(q.brokers()), time).read(q));
+    table.on(TopicQuery.Leaders.class, (q, time) -> reader(q.brokers(), time).countLeaders());
     table.on(TopicQuery.Change.class, KafkaHandlers::change);
     table.onUnchecked(
         TopicQuery.Delete.class,

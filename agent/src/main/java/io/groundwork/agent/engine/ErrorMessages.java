@@ -4,9 +4,14 @@ import io.groundwork.agent.error.SystemError;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes exceptions for operators. */
 public final class ErrorMessages {
+  private static final int MOST_CAUSES = 10;
 
   /** Returns what went wrong, and why. */
   public static String describe(Throwable error) {
@@ -19,6 +24,14 @@ public final class ErrorMessages {
       return error + place(error);
     }
     return message == null || message.isBlank() ? error.getClass().getSimpleName() : message;
+  }
+
+  /** Returns a text, followed by a line for the error and for each of its causes. */
+  public static String withCauses(String text, @Nullable Throwable error) {
+    return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+        .limit(MOST_CAUSES)
+        .map(cause -> "\n" + cause + place(cause))
+        .collect(Collectors.joining("", text, ""));
   }
 
   private static String file(FileSystemException error) {

@@ -46,7 +46,8 @@ public final class SystemCommands implements CommandRunner {
     return locate(program) != null;
   }
 
-  private static Process start(List<String> argv) throws IOException {
+  /** Starts a program for a caller that reads its output as it comes, and ends it. */
+  public static Process start(List<String> argv) throws IOException {
     TextEncoding.current().requireIntact(argv);
     String program = locate(argv.get(0));
     if (program == null) {

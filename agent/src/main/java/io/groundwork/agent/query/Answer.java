@@ -32,6 +32,7 @@ public sealed interface Answer
         NfsMountStates,
         PortResults,
         ProcessHealth,
+        LogPage,
         DamagedFiles,
         FormerMembers,
         FormerProcesses,

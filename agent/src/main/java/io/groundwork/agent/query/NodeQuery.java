@@ -38,6 +38,7 @@ public sealed interface NodeQuery<A extends Answer>
         NfsMountStates.Query,
         PortResults.Query,
         ProcessHealth.Query,
+        LogPage.Query,
         DamagedFiles.Query,
         ServiceQuery,
         NodeQuery.Confirm,

@@ -5,7 +5,11 @@ import java.util.Map;
 
 /** The answer to a {@link TopicQuery}. */
 public sealed interface TopicAnswer extends Answer
-    permits TopicAnswer.Topics, TopicAnswer.Contents, TopicAnswer.Rejections, KafkaUsage {
+    permits TopicAnswer.Topics,
+        TopicAnswer.Contents,
+        TopicAnswer.Rejections,
+        TopicAnswer.Leaders,
+        KafkaUsage {
 
   /**
    * The topics of a cluster.
@@ -19,6 +23,9 @@ public sealed interface TopicAnswer extends Answer
 
   /** What topics hold; those that do not exist are left out. */
   record Contents(Map<String, TopicContents> byName) implements TopicAnswer {}
+
+  /** The number of partitions by the id of their leader, without brokers that lead none. */
+  record Leaders(Map<Integer, Integer> byBroker) implements TopicAnswer {}
 
   /** Kafka's reasons for rejecting changes, by topic; empty if it accepts all. */
   record Rejections(Map<String, String> byName) implements TopicAnswer {}

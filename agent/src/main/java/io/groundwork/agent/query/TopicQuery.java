@@ -39,6 +39,10 @@ public sealed interface TopicQuery<A extends Answer> extends NodeQuery<A>, NodeQ
   record Usage(String brokers, List<Integer> stopped, int timeoutMillis)
       implements TopicQuery<KafkaUsage>, ReadOnly<KafkaUsage> {}
 
+  /** Counts the partitions that each broker leads. */
+  record Leaders(String brokers, int timeoutMillis)
+      implements TopicQuery<TopicAnswer.Leaders>, ReadOnly<TopicAnswer.Leaders> {}
+
   /** Lets Kafka validate changes without making them. */
   record Validate(String brokers, List<TopicChange> changes, int timeoutMillis)
       implements TopicQuery<TopicAnswer.Rejections>, ReadOnly<TopicAnswer.Rejections> {}

@@ -1,5 +1,7 @@
 package io.groundwork.agent.secret;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,11 +14,22 @@ public final class SecretWords {
   /** The text that replaces a value. */
   public static final String MASK = "********";
 
+  /** Parts of the names of settings that contain secrets, besides those of private keys. */
+  private static final List<String> NAME_PARTS =
+      List.of(
+          "password",
+          "passwd",
+          "passphrase",
+          "secret",
+          "credential",
+          "token",
+          "jaas.config",
+          "keystore.key");
+
   /** Matches the names of settings that contain secrets. */
   private static final Pattern NAME =
       Pattern.compile(
-          "password|passwd|passphrase|secret|credential|token|jaas\\.config|keystore\\.key"
-              + "|(?:^|[._-])private[._-]?key",
+          String.join("|", NAME_PARTS).replace(".", "\\.") + "|(?:^|[._-])private[._-]?key",
           Pattern.CASE_INSENSITIVE);
 
   /**
@@ -40,6 +53,15 @@ public final class SecretWords {
 
   private static final Pattern URL_PASSWORD = Pattern.compile("(://[^\\s/:@]*:)[^\\s/@]+@");
 
+  /** Matches a private key as PEM, up to the end of the text if the key is cut. */
+  private static final Pattern PRIVATE_KEY =
+      Pattern.compile("(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)(?:[^-]++|-(?!----END ))*+");
+
+  /** Matches a JSON Web Token, and the credentials of an HTTP header. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "(?<![\\w-])eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+|(?<=Authorization: )(?:Basic|Bearer) \\S++");
+
   private SecretWords() {}
 
   /** Returns whether a setting with this name contains a secret. */
@@ -47,8 +69,26 @@ public final class SecretWords {
     return NAME.matcher(name).find();
   }
 
-  /** Returns the text with the values of such settings masked. */
+  /** Returns the text with private keys, tokens and the values of such settings masked. */
   public static String mask(String text) {
+    String masked = text;
+    if (text.contains("PRIVATE KEY")) {
+      masked = PRIVATE_KEY.matcher(masked).replaceAll("$1" + MASK);
+    }
+    if (text.contains("eyJ") || text.contains("Authorization: ")) {
+      masked = TOKEN.matcher(masked).replaceAll(MASK);
+    }
+    // Most lines of a log have no such name, and looking at each word takes long.
+    String lower = masked.toLowerCase(Locale.ROOT);
+    if (lower.contains("private") || NAME_PARTS.stream().anyMatch(lower::contains)) {
+      masked = maskSettings(masked);
+    }
+    return masked.contains("://")
+        ? URL_PASSWORD.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK) + "@")
+        : masked;
+  }
+
+  private static String maskSettings(String text) {
     Matcher word = WORD.matcher(text);
     StringBuilder masked = new StringBuilder(text.length());
     int end = 0;
@@ -65,10 +105,7 @@ public final class SecretWords {
         found = word.find();
       }
     }
-    masked.append(text, end, text.length());
-    return text.contains("://")
-        ? URL_PASSWORD.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK) + "@")
-        : masked.toString();
+    return masked.append(text, end, text.length()).toString();
   }
 
   /**

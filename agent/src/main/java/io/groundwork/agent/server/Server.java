@@ -106,6 +106,8 @@ public final class Server {
       runHistory.begin(beginRun.run());
     } else if (request instanceof Request.EndRun endRun) {
       runHistory.setResult(endRun.result());
+    } else if (request instanceof Request.EnableClientLog) {
+      queryHandler.clientLog().sendTo(line -> writer.send(0, new Reply.ClientLog(line)));
     } else if (request instanceof Request.StartProbe) {
       readExecutor.execute(queryHandler::startProbe);
     } else {

@@ -79,6 +79,9 @@ public sealed interface Reply {
   /** The request failed. */
   record Failed(String why, SystemError error) implements Reply {}
 
+  /** A line of the log of the Kafka and ZooKeeper clients. It belongs to no request. */
+  record ClientLog(String line) implements Reply {}
+
   /** Answers {@link Request.Heartbeat}. */
   record Alive() implements Reply {}
 

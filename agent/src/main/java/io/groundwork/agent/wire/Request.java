@@ -58,6 +58,9 @@ public sealed interface Request {
   /** Starts the probe in advance, so that the first query need not wait for it. Not answered. */
   record StartProbe() implements Request {}
 
+  /** Asks for {@link Reply.ClientLog} from the probes that start afterwards. Not answered. */
+  record EnableClientLog() implements Request {}
+
   /** Stops applying resources after the current one. Not answered. */
   record StopApplying() implements Request {}
 

@@ -47,6 +47,18 @@ class SecretWordsTest {
   }
 
   @Test
+  void privateKeysAndTokensAreMaskedWithoutAName() {
+    String key = "-----BEGIN EC PRIVATE KEY-----\nMHcC-AQ\n-----END EC PRIVATE KEY-----";
+    assertThat(SecretWords.mask("bad " + key + " in a.pem"))
+        .isEqualTo(
+            "bad -----BEGIN EC PRIVATE KEY-----********-----END EC PRIVATE KEY----- in a.pem");
+    assertThat(SecretWords.mask("-----BEGIN PRIVATE KEY-----\nMHcC")).doesNotContain("MHcC");
+    assertThat(
+            SecretWords.mask("got eyJhbGciOiJub25lIn0.eyJhIjoxfQ.c2ln, Authorization: Basic YTpi"))
+        .isEqualTo("got ********, Authorization: ********");
+  }
+
+  @Test
   void multilineSecretsAreMaskedCompletely() {
     assertThat(SecretWords.mask("x.password=ge\\\n  heim\na=1"))
         .isEqualTo("x.password=********\na=1");

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -116,6 +118,18 @@ public final class KafkaMetadataReader {
           }
         });
     return new Answer.AssignedPartitions(registered, assigned);
+  }
+
+  /** Counts the partitions that each broker leads. */
+  public TopicAnswer.Leaders countLeaders() throws UnansweredException, InterruptedException {
+    Map<Integer, Integer> counts = new TreeMap<>();
+    pages.topics(
+        topicNames(),
+        topic ->
+            topic.partitions().stream()
+                .flatMap(partition -> Stream.ofNullable(partition.leader()))
+                .forEach(leader -> counts.merge(leader.id(), 1, Integer::sum)));
+    return new TopicAnswer.Leaders(counts);
   }
 
   /** Returns the brokers with complete data: in sync, or eligible; else the last ones known. */

@@ -23,13 +23,15 @@ final class DecompressingProbes implements AutoCloseable {
   private static final String CODECS = "{zstd-jni,lz4-java,snappy-java}-*.jar";
 
   private final Path directory;
+  private final ClientLogRelay clientLog;
   private final Map<String, ProbeProcess> byLibraries = new HashMap<>();
   private @Nullable Path unpacked;
 
   /**
    * @param directory of the probe's program
    */
-  DecompressingProbes(Path directory) {
+  DecompressingProbes(Path directory, ClientLogRelay clientLog) {
+    this.clientLog = clientLog;
     this.directory = directory;
   }
 
@@ -53,7 +55,8 @@ final class DecompressingProbes implements AutoCloseable {
         unpacked =
             Files.createTempDirectory(MemoryUploads.locate(directory), "codecs").toAbsolutePath();
       }
-      probe = new ProbeProcess(directory, List.of("-Djava.io.tmpdir=" + unpacked), codecs);
+      probe =
+          new ProbeProcess(directory, clientLog, List.of("-Djava.io.tmpdir=" + unpacked), codecs);
       byLibraries.put(libraries, probe);
     }
     return probe;

@@ -28,20 +28,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProbeProcess implements AutoCloseable {
   private final Path directory;
+  private final ClientLogRelay clientLog;
   private final List<String> options;
   private final List<String> libraries;
   private @Nullable ProbeConnection connection;
   private boolean closed;
 
-  ProbeProcess(Path directory) {
-    this(directory, List.of(), List.of());
+  ProbeProcess(Path directory, ClientLogRelay clientLog) {
+    this(directory, clientLog, List.of(), List.of());
   }
 
   /**
    * @param options further ones for Java
    * @param libraries paths of further jars
    */
-  ProbeProcess(Path directory, List<String> options, List<String> libraries) {
+  ProbeProcess(
+      Path directory, ClientLogRelay clientLog, List<String> options, List<String> libraries) {
+    this.clientLog = clientLog;
     this.directory = directory;
     this.options = options;
     this.libraries = libraries;
@@ -71,7 +74,8 @@ final class ProbeProcess implements AutoCloseable {
     if (open == null || !open.alive()) {
       open =
           new ProbeConnection(
-              ProbeCommand.start(MemoryUploads.locate(directory), options, libraries));
+              clientLog.start(
+                  ProbeCommand.of(MemoryUploads.locate(directory), options, libraries)));
       connection = open;
     }
     return open;
@@ -93,15 +97,13 @@ final class ProbeProcess implements AutoCloseable {
     private static final String JAR = "groundwork-probe.jar";
     private static final String ARCHIVE = "probe.jsa";
 
-    static Process start(Path directory, List<String> options, List<String> libraries)
+    static ProcessBuilder of(Path directory, List<String> options, List<String> libraries)
         throws IOException {
       if (!Files.isRegularFile(directory.resolve(JAR))) {
         throw new IOException(directory.resolve(JAR) + " does not exist");
       }
       return new ProcessBuilder(command(directory, options, libraries))
-          .directory(directory.toFile())
-          .redirectError(ProcessBuilder.Redirect.INHERIT)
-          .start();
+          .directory(directory.toFile());
     }
 
     private static List<String> command(

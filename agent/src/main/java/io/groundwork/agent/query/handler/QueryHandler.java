@@ -8,6 +8,7 @@ import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.former.FormerProcessFinder;
 import io.groundwork.agent.former.FormerQueries;
 import io.groundwork.agent.guard.Confirmation;
+import io.groundwork.agent.logs.ServiceLogs;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.SystemCommands;
@@ -18,6 +19,7 @@ import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.LogPage;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NfsMountStates;
@@ -45,6 +47,7 @@ public final class QueryHandler implements AutoCloseable {
   /** What the agent answers itself, by the type of a query or of its family. */
   private final Map<Class<?>, Function<NodeQuery<?>, Answer>> handlers = new LinkedHashMap<>();
 
+  private final ClientLogRelay clientLog = new ClientLogRelay();
   private final ProbeProcess probe;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
   private final DecompressingProbes decompressing;
@@ -54,13 +57,14 @@ public final class QueryHandler implements AutoCloseable {
    * @param probe directory of the probe's program
    */
   public QueryHandler(Path probe, HostDownloader downloader) {
-    this.probe = new ProbeProcess(probe);
-    this.decompressing = new DecompressingProbes(probe);
+    this.probe = new ProbeProcess(probe, clientLog);
+    this.decompressing = new DecompressingProbes(probe, clientLog);
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
     on(PortResults.Query.class, q -> PortTests.answer(q));
     on(
         ProcessHealth.Query.class,
         q -> new ProcessHealthReader(ROOT, new SystemCommands()).answer(q));
+    on(LogPage.Query.class, q -> ServiceLogs.answer(q));
     on(ServiceQuery.class, q -> ServiceQueries.answer(q));
     on(NodeQuery.TlsServer.class, q -> TlsHandshake.answer(q));
     on(NodeQuery.TlsClient.class, q -> TlsHandshake.answer(q));
@@ -162,6 +166,10 @@ public final class QueryHandler implements AutoCloseable {
     } catch (IOException e) {
       return new Answer.Failure(String.valueOf(e.getMessage()), false);
     }
+  }
+
+  public ClientLogRelay clientLog() {
+    return clientLog;
   }
 
   /** Starts the probe in advance, so that the first query need not wait for it. */

@@ -7,6 +7,7 @@ import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CommandNames;
 import io.groundwork.controller.command.execution.CrashReport;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
+import io.groundwork.controller.command.execution.DebugOption;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.NextSteps;
 import io.groundwork.controller.command.generate.ClientCommand;
@@ -18,6 +19,7 @@ import io.groundwork.controller.command.history.HistoryCommand;
 import io.groundwork.controller.command.history.ReportCommand;
 import io.groundwork.controller.command.lab.DemoCommand;
 import io.groundwork.controller.command.lab.LabCommand;
+import io.groundwork.controller.command.logs.LogsCommand;
 import io.groundwork.controller.command.mirror.FailoverCommand;
 import io.groundwork.controller.command.reboot.RebootCommand;
 import io.groundwork.controller.command.rebuild.RebuildCommand;
@@ -47,6 +49,8 @@ public final class CommandLineFactory {
   /** Wider than any paragraph of the help. */
   private static final int UNWRAPPED = 1000;
 
+  private static final int WIDEST_HELP = 120;
+
   private CommandLineFactory() {}
 
   /**
@@ -73,6 +77,9 @@ public final class CommandLineFactory {
     needed(args).forEach(name -> line.addSubcommand(name, make(name)));
     InheritedOptions.apply(line);
     CommandList.install(line);
+    if (Terminal.columns() > line.getUsageHelpWidth() && Terminal.columns() < Integer.MAX_VALUE) {
+      line.setUsageHelpWidth(Math.min(Terminal.columns(), WIDEST_HELP));
+    }
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);
@@ -96,7 +103,9 @@ public final class CommandLineFactory {
               return ExitCodes.DONE;
             }
           }
-          return new CommandLine.RunLast().execute(parsed);
+          return DebugOption.around(
+              (GlobalOptions) parsed.commandSpec().userObject(),
+              () -> new CommandLine.RunLast().execute(parsed));
         });
     return line;
   }
@@ -125,6 +134,7 @@ public final class CommandLineFactory {
       case "check" -> new CheckCommand();
       case "verify" -> new VerifyCommand();
       case "status" -> new StatusCommand();
+      case "logs" -> new LogsCommand();
       case "console" -> new ConsoleCommand();
       case "restart" -> new RestartCommand();
       case "reboot" -> new RebootCommand();
@@ -215,7 +225,7 @@ public final class CommandLineFactory {
   private static final class InheritedOptions {
     private static final Map<String, Set<String>> MEANT =
         Map.ofEntries(
-            Map.entry("init", Set.of("--inventory", "--ask-sudo-password", "--help")),
+            Map.entry("init", Set.of("--inventory", "--ask-sudo-password", "--debug", "--help")),
             Map.entry(
                 "adopt",
                 Set.of(
@@ -225,6 +235,7 @@ public final class CommandLineFactory {
                     "--no-color",
                     "-v",
                     "--ask-sudo-password",
+                    "--debug",
                     "--help")),
             Map.entry("explain", Set.of("--output", "--no-color", "--help")),
             Map.entry("schema", Set.of("--help")),
@@ -236,7 +247,8 @@ public final class CommandLineFactory {
             Map.entry("client", Set.of("--inventory", "--output", "--no-color", "--help")),
             Map.entry("metrics", Set.of("--inventory", "--output", "--no-color", "--help")),
             Map.entry(
-                "demo", Set.of("--output", "--no-color", "-v", "--forks", "--only", "--help")));
+                "demo",
+                Set.of("--output", "--no-color", "-v", "--forks", "--only", "--debug", "--help")));
 
     private InheritedOptions() {}
 

@@ -35,6 +35,8 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork explain hosts.node1.kafka.id --output json"
     })
 final class ExplainCommand implements Callable<Integer> {
+  private static final String PROPERTIES = "Kafka's own properties stand under kafka.properties.";
+
   @ParentCommand private GlobalOptions options = new GlobalOptions();
 
   @Parameters(
@@ -77,20 +79,22 @@ final class ExplainCommand implements Callable<Integer> {
       return name;
     }
     List<String> near = search.near(written);
+    String first = written.split("\\.", 2)[0];
+    boolean isOurs = first.equals(written) || search.resolve(first) != null;
     throw new InvalidInputException(
         "'" + written + "'",
         "there is no such setting",
         near.isEmpty()
-            ? "Run 'groundwork explain' for a list. Kafka's own properties stand under kafka.properties."
-            : "Did you mean " + String.join(" or ", near) + "?");
+            ? "Run 'groundwork explain' for a list. " + PROPERTIES
+            : "Did you mean " + String.join(" or ", near) + "?" + (isOurs ? "" : " " + PROPERTIES));
   }
 
   private static void describe(SettingDescription setting) {
     Terminal.say(setting.name() + (setting.field().hostOnly() ? " (only in a host's block)" : ""));
-    Terminal.sayWrapped("Type:    " + setting.type());
-    Terminal.sayWrapped("Default: " + setting.defaultText());
-    Terminal.sayWrapped("Meaning: " + setting.meaning());
-    Terminal.sayWrapped("Change:  " + setting.change());
+    Terminal.sayLabelled("Type:    ", setting.type());
+    Terminal.sayLabelled("Default: ", setting.defaultText());
+    Terminal.sayLabelled("Meaning: ", setting.meaning());
+    Terminal.sayLabelled("Change:  ", setting.change());
     if (!setting.onChange().see().isEmpty()) {
       Terminal.say("More:    " + setting.onChange().see());
     }

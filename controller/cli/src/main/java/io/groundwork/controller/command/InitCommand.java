@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -126,8 +125,7 @@ final class InitCommand implements Callable<Integer> {
       text = text(file);
       write(file, text);
     } catch (FailureException e) {
-      Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()))
-          .forEach(each -> Terminal.warn("groundwork: " + each.getMessage()));
+      Terminal.warn(e.allFailures());
       return e.failure().exitCode();
     } catch (FileAlreadyExistsException e) {
       Terminal.warn("groundwork: " + file + " already exists; use --force to overwrite it");

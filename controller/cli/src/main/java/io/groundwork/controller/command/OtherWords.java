@@ -42,7 +42,10 @@ final class OtherWords {
     add("'groundwork validate' checks the inventory.", List.of("lint", "syntax", "syntax-check"));
     add(
         "'groundwork history' lists past runs, 'groundwork report' describes the last one.",
-        List.of("audit", "log", "logs", "runs"));
+        List.of("audit", "runs"));
+    add(
+        "'groundwork logs' shows the services' logs of all hosts.",
+        List.of("journal", "log", "tail"));
     add(
         "To set up a machine again that was lost or reinstalled, run 'groundwork rebuild --host"
             + " NAME'.",

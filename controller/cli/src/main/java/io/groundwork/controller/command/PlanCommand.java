@@ -70,7 +70,7 @@ public final class PlanCommand extends HostCommand {
 
   @Override
   public Integer call() {
-    return new CommandExecution(options, kind()).savePlan(out).run(this);
+    return new CommandExecution(options, kind()).writing(out).run(this);
   }
 
   @Override

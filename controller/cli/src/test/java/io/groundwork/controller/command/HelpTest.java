@@ -19,6 +19,17 @@ class HelpTest {
   }
 
   @Test
+  void aWideTerminalGetsLongerLines() throws IOException {
+    System.setProperty("groundwork.columns", "120");
+    try {
+      String wide = CommandLineFactory.line("--help").getUsageMessage(Ansi.OFF);
+      GoldenFile.expect(Path.of("src/test/resources/golden/help-120.txt"), wide, HelpTest.class);
+    } finally {
+      System.clearProperty("groundwork.columns");
+    }
+  }
+
+  @Test
   void everyCommandHasOneLineThatFitsEightyColumns() {
     assertThat(help.lines()).filteredOn(line -> line.length() > 80).isEmpty();
     assertThat(Page.matches("(?m)^  ([a-z]+) +[A-Z].*\\.$", help)).isEqualTo(CommandNames.NAMES);

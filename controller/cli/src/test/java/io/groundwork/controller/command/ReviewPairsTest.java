@@ -67,6 +67,7 @@ class ReviewPairsTest {
           "check",
           "verify",
           "status",
+          "logs",
           "console",
           "validate",
           "manifests",

@@ -6,6 +6,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.Secret;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,11 @@ public interface Component {
    */
   default Prerequisites prerequisites(PlanContext planContext, Host host) {
     return Prerequisites.ofUnits();
+  }
+
+  /** Returns the secrets that the inventory does not contain, so that logs can mask them, too. */
+  default List<Secret> computedSecrets(Inventory inventory) {
+    return List.of();
   }
 
   /**

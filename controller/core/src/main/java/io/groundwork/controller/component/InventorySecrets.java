@@ -55,6 +55,15 @@ public final class InventorySecrets {
     return new Masker(inventory.once(ALL))::mask;
   }
 
+  /** Returns the inventory's secrets, and those that its components compute from keys. */
+  public static List<Secret> withComputed(Inventory inventory) {
+    return Stream.concat(
+            inventory.once(ALL).stream(),
+            Components.of(inventory).stream()
+                .flatMap(each -> each.computedSecrets(inventory).stream()))
+        .toList();
+  }
+
   /** Returns all secrets, in each encoding in which they may occur in a text. */
   private static List<Secret> of(Inventory inventory) {
     List<Secret> secrets = new ArrayList<>(inventory.secrets());

@@ -129,6 +129,11 @@ public interface LiveChecks {
     return null;
   }
 
+  /** Returns how many partitions the member on each host leads; empty if that is unknown. */
+  default Map<String, Integer> ledPartitions(NodeQueries nodeQueries) {
+    return Map.of();
+  }
+
   /**
    * Returns the finding that a service could not be asked.
    *

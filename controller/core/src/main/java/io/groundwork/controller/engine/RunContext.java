@@ -54,7 +54,8 @@ public record RunContext(
     sessionPool.drop(e.host(), e, executor);
   }
 
-  private void reportHostLoss(SessionException e) {
+  /** Reports the loss of a host, unless that has been done already. */
+  public void reportHostLoss(SessionException e) {
     if (sessionPool.markLossReported(e.host())) {
       runInputs.events().add(e.failure());
     }

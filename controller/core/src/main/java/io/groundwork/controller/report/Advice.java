@@ -81,6 +81,10 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
 
   /** Returns one sentence for each remedy. */
   public String text() {
-    return remedies.stream().map(each -> each.text() + ".").collect(Collectors.joining(" "));
+    return String.join(" ", sentences());
+  }
+
+  List<String> sentences() {
+    return remedies.stream().map(each -> each.text() + ".").toList();
   }
 }

@@ -30,7 +30,9 @@ final class CheckSummary implements Summary {
             Format.count(count(runState, Level.PASS), "check") + " passed",
             Format.count(warnings, "warning"),
             Format.count(errors, "error"));
-    return Tables.of(List.of("host", "check", "level", "found", "why", "action"), rows)
+    return (style.isScreen()
+            ? ErrorBlocks.text(runState.findings, style)
+            : Tables.of(List.of("host", "check", "level", "found", "why", "action"), rows))
         + SummaryLine.line(runState, summary, text, style);
   }
 

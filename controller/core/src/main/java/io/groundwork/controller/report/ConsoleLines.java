@@ -3,6 +3,10 @@ package io.groundwork.controller.report;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Terminal.Style;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats one event as the line that the console prints during a run. */
@@ -31,11 +35,31 @@ final class ConsoleLines {
     if (event instanceof Event.Failed e) {
       return style.bad(Format.failure(e));
     } else if (event instanceof Event.ProblemFound e) {
-      return Format.problem(e.problem());
+      return Format.problem(e.problem(), style);
     } else if (event instanceof ResultEvent.PageWritten e) {
       return Format.continued("Wrote " + e.file() + ", the report of " + e.run());
     }
     return detail == Detail.BRIEF ? null : told(event);
+  }
+
+  /**
+   * Returns the text of failures and findings, each with its line break. What several hosts share
+   * is printed once.
+   */
+  List<String> merged(List<? extends Event> events) {
+    if (!style.isScreen()) {
+      return SharedAdvice.join(events).stream()
+          .map(this::of)
+          .filter(Objects::nonNull)
+          .map(line -> line + "\n")
+          .toList();
+    }
+    List<? extends Event> shown = events.stream().filter(event -> of(event) != null).toList();
+    Stream<String> passed =
+        shown.stream()
+            .filter(event -> ErrorBlocks.of(event) == null)
+            .map(event -> of(event) + "\n");
+    return Stream.concat(passed, Stream.of(ErrorBlocks.text(shown, style))).toList();
   }
 
   private @Nullable String told(Event event) {
@@ -77,22 +101,26 @@ final class ConsoleLines {
           case WOULD_CHANGE -> style.changed("differs") + Format.drift(e.drift());
           case STUCK -> style.bad("failed") + Format.drift(e.drift());
         };
-    // The line says already which resource has failed.
-    String repeated = e.resource() + " could not be applied · ";
-    String error = e.error() == null ? "" : e.error().replace(repeated, "");
     return Format.joined(
         e.host(),
         e.component(),
         e.phase(),
         e.resource(),
         outcome,
-        error,
+        error(e),
         reason(e.reason(), e.host()),
         Format.time(e.millis()));
   }
 
+  /** Returns the error without the name of the resource, which the line has already. */
+  static String error(Event.ResourceDone e) {
+    return e.error() == null
+        ? ""
+        : e.error().replace(e.resource() + " could not be applied · ", "");
+  }
+
   /** Returns the reason, unless the end of the run names it. */
-  private static String reason(@Nullable Reason reason, @Nullable String host) {
+  static String reason(@Nullable Reason reason, @Nullable String host) {
     return reason != null && reason.explanation().isEmpty() ? Format.reason(reason, host) : "";
   }
 
@@ -120,12 +148,7 @@ final class ConsoleLines {
     if (needsNoAction && e.level() != Level.ERROR && detail != Detail.ALL) {
       return null;
     }
-    String level =
-        switch (e.level()) {
-          case PASS -> style.good("pass");
-          case WARNING -> style.changed("warning");
-          case ERROR -> style.bad("error");
-        };
+    String level = style.of(e.level(), e.level().name().toLowerCase(Locale.ROOT));
     return Format.joined(who(e.host()), e.check(), level, e.seen(), e.why(), e.action());
   }
 

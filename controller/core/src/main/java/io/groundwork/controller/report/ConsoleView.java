@@ -68,11 +68,15 @@ final class ConsoleView implements EventView {
       print(area.clear() + release() + end);
       return;
     }
+    if (event instanceof Event.Failed && summary.includesFailures()) {
+      return;
+    }
     boolean wasEmpty = isNothingHeld();
     boolean isHeld =
         event instanceof Event.Failed
             || event instanceof Event.Finding
-            || (joinsPhases && SharedAdvice.isHostFailure(event));
+            || (joinsPhases && SharedAdvice.isHostFailure(event))
+            || (style.isScreen() && ErrorBlocks.of(event) != null);
     if (isHeld) {
       held.add(event);
     } else if (joinsPhases && event instanceof Event.TimeSpent spent) {
@@ -113,13 +117,18 @@ final class ConsoleView implements EventView {
   private String release() {
     StringBuilder text = new StringBuilder();
     phaseLines.release(style).forEach(l -> text.append(LineWrap.wrap(l, columns)).append('\n'));
-    SharedAdvice.join(held).forEach(event -> text.append(line(event)));
+    lines.merged(held).forEach(each -> text.append(LineWrap.wrap(each, columns)));
     held.clear();
     return text.toString();
   }
 
   /** Returns the wrapped line for an event; empty if nothing is printed. */
   private String line(Event event) {
+    if (event instanceof ResultEvent.LogMessage entry) {
+      return summary instanceof LogLines logs && logs.printsEntries()
+          ? LogLines.of(entry, runState.hostWidth, style)
+          : "";
+    }
     if (terminal && event instanceof Event.Note note && note.text().startsWith(Format.WAITING)) {
       return "";
     }

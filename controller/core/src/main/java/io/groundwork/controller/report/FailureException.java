@@ -1,5 +1,8 @@
 package io.groundwork.controller.report;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Ends a command, or the work on a host, with a failure that is reported to the user. */
 public class FailureException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -15,6 +18,17 @@ public class FailureException extends RuntimeException {
   /** Returns the failure as an event. */
   public Event.Failed failure() {
     return failure;
+  }
+
+  /** Returns this failure, and those of other hosts that it has suppressed. */
+  public List<Event.Failed> allFailures() {
+    return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
+        .map(
+            each ->
+                each instanceof FailureException known
+                    ? known.failure
+                    : new Event.Failed(null, each.toString(), "", "", ExitCodes.INTERNAL_ERROR))
+        .toList();
   }
 
   public String what() {

@@ -102,19 +102,21 @@ public final class Format {
   }
 
   /** Formats an inventory error: file:line:col: error: message (did you mean 'word'?). */
-  static String problem(Problem p) {
+  static String problem(Problem p, Terminal.Style style) {
     String place = p.line() > 0 ? ":" + p.line() + ":" + p.column() : "";
     String severity = p.severity().name().toLowerCase(Locale.ROOT);
-    return continued(p.file() + place + ": " + severity + ": " + p.message() + hint(p.hint()));
+    String line = p.file() + place + ": " + severity + ": " + p.message();
+    String hint = hint(p.hint());
+    return style.isScreen()
+        ? (continued(line) + "\n" + ErrorBlock.labelled("Hint", hint)).stripTrailing()
+        : continued(line + (hint.isEmpty() ? "" : " (" + hint + ")"));
   }
 
   private static String hint(@Nullable String hint) {
     if (hint == null || hint.isBlank()) {
       return "";
     }
-    return hint.strip().indexOf(' ') < 0
-        ? " (did you mean '" + hint.strip() + "'?)"
-        : " (" + hint + ")";
+    return hint.strip().indexOf(' ') < 0 ? "did you mean '" + hint.strip() + "'?" : hint;
   }
 
   /**
@@ -156,6 +158,20 @@ public final class Format {
     String where = reason.host().equals(host) ? "" : reason.host() + ": ";
     String state = reason.state().isEmpty() ? "" : where + reason.state();
     return joined(state, reason.explanation(), reason.nextStep());
+  }
+
+  /** Returns a text without its last sentences, and without the separator before them. */
+  static String withoutEnd(String text, String end) {
+    return end.isEmpty() || !text.endsWith(end)
+        ? text
+        : text.substring(0, text.length() - end.length())
+            .stripTrailing()
+            .replaceFirst("( ·|[.;])$", "");
+  }
+
+  /** Returns a command line for the same inventory, which is null for the default one. */
+  public static String command(String arguments, @Nullable String inventory) {
+    return "groundwork " + arguments + (inventory == null ? "" : " -i " + shellWord(inventory));
   }
 
   /** Indents every line. */

@@ -18,9 +18,15 @@ final class LineWrap {
       Pattern.compile(
           "(?<! --?[A-Za-z-]{1,30}|\\bgroundwork) (?!·|-|[^\"]*\" as root|(?:ms|s|min|MB|[KMGT]iB)\\b)");
 
+  /** Matches the label of a line of an {@link ErrorBlock}. */
+  private static final Pattern LABEL = Pattern.compile(" {2}[A-Z][a-z]{1,5}: +");
+
+  /** Matches the spaces before the options of a command. */
+  private static final Pattern OPTION = Pattern.compile(" (?=-)");
+
   private static final Pattern MARGIN = Pattern.compile("^ +(?:\\| )?");
 
-  private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
+  private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*[mHJ]");
 
   private LineWrap() {}
 
@@ -37,13 +43,31 @@ final class LineWrap {
     }
     List<String> lines = new ArrayList<>();
     for (String line : text.split("\n", -1)) {
+      Matcher label = LABEL.matcher(line);
       if (width(line) <= columns) {
         lines.add(line);
+      } else if (label.lookingAt()) {
+        lines.add(hanging(label.group(), line.substring(label.end()), columns));
       } else {
         lines.add(line.startsWith(" ") ? quote(line, columns) : paragraph(line, columns));
       }
     }
     return String.join("\n", lines);
+  }
+
+  /**
+   * Wraps a text behind its label. A command that is too long for a line continues after a
+   * backslash, so that it can still be copied.
+   */
+  static String hanging(String label, String text, int columns) {
+    int room = columns - label.length();
+    String margin = "\n" + " ".repeat(label.length());
+    List<String> words = new ArrayList<>();
+    for (String word : BREAK.split(text, -1)) {
+      boolean isLongCommand = word.length() > room && word.startsWith("groundwork ");
+      words.add(isLongCommand ? fill(List.of(OPTION.split(word, -1)), room - 2, " \\\n", 0) : word);
+    }
+    return label + fill(words, room, "\n", 0).replace("\n", margin);
   }
 
   private static String quote(String line, int columns) {
@@ -72,13 +96,18 @@ final class LineWrap {
   }
 
   private static String paragraph(String line, int columns) {
+    return fill(List.of(BREAK.split(line, -1)), columns, "\n", INDENT.length());
+  }
+
+  /** Joins the words to lines, of which all but the first are indented. */
+  private static String fill(List<String> words, int columns, String lineBreak, int indent) {
     StringBuilder out = new StringBuilder();
     int used = 0;
-    for (String word : BREAK.split(line, -1)) {
+    for (String word : words) {
       int width = width(word);
       if (used > 0 && used + 1 + width > columns) {
-        out.append('\n').append(INDENT);
-        used = INDENT.length();
+        out.append(lineBreak).append(" ".repeat(indent));
+        used = indent;
       } else if (used > 0) {
         out.append(' ');
         used++;

@@ -120,16 +120,15 @@ final class PlanSummary implements Summary {
   /** Returns the findings: problems to solve, or to know about, before the plan is applied. */
   private static String findings(RunState runState, Style style) {
     ConsoleLines lines = new ConsoleLines(style, ConsoleLines.Detail.NORMAL);
-    return SharedAdvice.join(runState.findings).stream()
-        .map(lines::of)
-        .filter(Objects::nonNull)
-        .distinct()
-        .map(line -> line + "\n")
-        .collect(Collectors.joining("\n"));
+    return lines.merged(runState.findings).stream().distinct().collect(Collectors.joining("\n"));
   }
 
   /** Returns the gates that refuse a dry run, with their reasons. */
   private static String closedGates(RunState runState, Style style) {
+    if (style.isScreen()) {
+      return ErrorBlocks.text(runState.gates, style)
+          + RunSummary.FailureReasons.text(runState, style);
+    }
     StringBuilder out = new StringBuilder();
     for (Event.GateChecked gate : runState.gates) {
       if (!gate.verdict().equals("pass")) {

@@ -45,6 +45,7 @@ public final class ReportFactory {
     /** Shows the status again and again, each time in the place of the last one. */
     WATCH,
     CONSOLE,
+    LOGS,
     VALIDATE,
     ADOPT,
     KUBECONFIG,
@@ -55,7 +56,8 @@ public final class ReportFactory {
     boolean logged() {
       return switch (this) {
         case INSTALL, RESTART, STOP, START, PLAN, PLAN_OVERVIEW, VERIFY, CHECK -> true;
-        case FACTS, STATUS, WATCH, CONSOLE, VALIDATE, ADOPT, KUBECONFIG, REPORT, HISTORY -> false;
+        case FACTS, STATUS, WATCH, CONSOLE, LOGS, VALIDATE, ADOPT, KUBECONFIG, REPORT, HISTORY ->
+            false;
       };
     }
   }
@@ -67,10 +69,10 @@ public final class ReportFactory {
    * @param terminal whether stdout is a terminal
    * @param colour whether to use colours
    * @param verbose whether to print also what is already right, and plans with all details
-   * @param planFile where to save the plan; null for nowhere
+   * @param file where to save the plan, or the support archive of {@code logs}; null for nowhere
    */
   public record OutputOptions(
-      boolean json, boolean terminal, boolean colour, boolean verbose, @Nullable Path planFile) {}
+      boolean json, boolean terminal, boolean colour, boolean verbose, @Nullable Path file) {}
 
   /** The commands that may fail on a node. A support archive is written if they do. */
   private static final Set<CommandKind> ARCHIVED =
@@ -111,8 +113,12 @@ public final class ReportFactory {
       SupportBundle supportBundle = new SupportBundle(log.resolve(run.id() + ".tar.gz"));
       views.add(supportBundle);
       atEnd = supportBundle::close;
-    } else if (outputOptions.planFile() != null) {
-      PlanFile planFile = new PlanFile(outputOptions.planFile());
+    } else if (outputOptions.file() != null && commandKind == CommandKind.LOGS) {
+      SupportBundle supportBundle = new SupportBundle(outputOptions.file());
+      views.add(supportBundle);
+      atEnd = supportBundle::writeOnRequest;
+    } else if (outputOptions.file() != null) {
+      PlanFile planFile = new PlanFile(outputOptions.file());
       views.add(planFile);
       atEnd = planFile::save;
     }
@@ -128,20 +134,36 @@ public final class ReportFactory {
 
   private static EventView console(
       CommandKind commandKind, OutputOptions outputOptions, Writer out) {
-    Style style = new Style(outputOptions.colour() && outputOptions.terminal());
-    boolean replaces = commandKind == CommandKind.WATCH && outputOptions.terminal();
-    RunState runState = new RunState(() -> System.nanoTime() / 1_000_000);
+    Style style =
+        new Style(
+            outputOptions.colour() && outputOptions.terminal(),
+            outputOptions.terminal() || Terminal.isScreen());
     ConsoleView view =
-        new ConsoleView(
-            out,
-            outputOptions.terminal(),
-            style,
-            detail(commandKind, outputOptions),
-            replaces ? new StatusSummary(true) : closing(commandKind, outputOptions.verbose()),
-            runState,
-            Terminal.columns(),
-            Terminal.rows());
+        view(commandKind, outputOptions, style, out, Terminal.columns(), Terminal.rows());
     return outputOptions.terminal() ? new LiveRefresh(view) : view;
+  }
+
+  static ConsoleView view(
+      CommandKind commandKind,
+      OutputOptions options,
+      Style style,
+      Writer out,
+      int columns,
+      int rows) {
+    boolean replaces = commandKind == CommandKind.WATCH && options.terminal();
+    Summary status =
+        style.isScreen()
+            ? new StatusScreen(columns, rows, options.verbose(), replaces)
+            : new StatusSummary();
+    return new ConsoleView(
+        out,
+        options.terminal(),
+        style,
+        detail(commandKind, options),
+        closing(commandKind, options, status),
+        new RunState(() -> System.nanoTime() / 1_000_000),
+        columns,
+        rows);
   }
 
   private static ConsoleLines.Detail detail(CommandKind commandKind, OutputOptions outputOptions) {
@@ -152,6 +174,7 @@ public final class ReportFactory {
             || commandKind == CommandKind.STATUS
             || commandKind == CommandKind.WATCH
             || commandKind == CommandKind.CONSOLE
+            || commandKind == CommandKind.LOGS
             || commandKind == CommandKind.HISTORY;
     if (outputOptions.verbose() && !isPlan(commandKind)) {
       return ConsoleLines.Detail.ALL;
@@ -159,15 +182,16 @@ public final class ReportFactory {
     return brief ? ConsoleLines.Detail.BRIEF : ConsoleLines.Detail.NORMAL;
   }
 
-  private static Summary closing(CommandKind commandKind, boolean verbose) {
+  private static Summary closing(CommandKind commandKind, OutputOptions options, Summary status) {
     return switch (commandKind) {
       case INSTALL, RESTART, STOP, START -> new RunSummary();
       case VERIFY -> new RunSummary("Not verified");
       case PLAN -> new PlanSummary(true);
-      case PLAN_OVERVIEW -> new PlanSummary(verbose);
+      case PLAN_OVERVIEW -> new PlanSummary(options.verbose());
+      case LOGS -> new LogLines(options.file() == null);
       case CHECK -> new CheckSummary();
       case FACTS -> new FactsSummary();
-      case STATUS, WATCH -> new StatusSummary(false);
+      case STATUS, WATCH -> status;
       case VALIDATE -> new ValidateSummary();
       case ADOPT -> new AdoptSummary();
       case HISTORY -> new HistorySummary();

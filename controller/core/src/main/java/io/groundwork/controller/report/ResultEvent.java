@@ -1,6 +1,7 @@
 package io.groundwork.controller.report;
 
 import io.groundwork.agent.annotation.Json;
+import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.inventory.OnChange;
@@ -11,6 +12,20 @@ import org.jspecify.annotations.Nullable;
 
 /** What a command that only reads has found or written. */
 public sealed interface ResultEvent extends Event {
+  /**
+   * What {@code status} shows at a terminal. Scripts get {@link Event.ClusterStatus}.
+   *
+   * @param passed the lines that need no attention, and say more than the table of the hosts
+   */
+  record StatusOverview(List<StatusProblem> problems, List<HostRow> rows, List<StatusLine> passed)
+      implements ResultEvent {}
+
+  /** An entry of a service's log, with its stack trace. */
+  @Json("log")
+  record LogMessage(
+      @Unmasked String host, @Unmasked String service, Instant time, @NodeOutput String text)
+      implements ResultEvent {}
+
   /** The facts of a host were gathered. */
   @Json("facts")
   record FactsGathered(@Unmasked String host, Facts facts) implements ResultEvent {}

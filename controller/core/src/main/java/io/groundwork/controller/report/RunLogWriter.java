@@ -67,7 +67,7 @@ public final class RunLogWriter {
     }
   }
 
-  private static FileAttribute<?> mode(String mode) {
+  static FileAttribute<?> mode(String mode) {
     return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
   }
 

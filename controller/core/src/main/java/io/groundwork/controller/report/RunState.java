@@ -59,7 +59,13 @@ final class RunState {
   final List<ResultEvent.RunsDiffer> differences = new ArrayList<>();
   final List<Event.SupportBundleWritten> archives = new ArrayList<>();
   final List<Event.Failed> failures = new ArrayList<>();
+  ResultEvent.@Nullable StatusOverview overview;
   int inventoryErrors;
+  long logEntries;
+
+  /** The length of the longest name of a host. */
+  int hostWidth;
+
   private final LongSupplier millis;
 
   RunState(LongSupplier millis) {
@@ -69,6 +75,9 @@ final class RunState {
   void add(Event event) {
     if (event instanceof RunEvent.HostRoles e) {
       row(e.host());
+      hostWidth = Math.max(hostWidth, e.host().length());
+    } else if (event instanceof ResultEvent.LogMessage) {
+      logEntries++;
     } else if (event instanceof Event.HostActivity e) {
       begin(row(e.host()), e.activity());
     } else if (event instanceof Event.Progress e) {
@@ -105,6 +114,8 @@ final class RunState {
       facts.add(e);
     } else if (event instanceof Event.ClusterStatus e) {
       status.addAll(e.lines());
+    } else if (event instanceof ResultEvent.StatusOverview e) {
+      overview = e;
     } else if (event instanceof ResultEvent.PastRun e) {
       pasts.add(e);
     } else if (event instanceof ResultEvent.RunsDiffer e) {

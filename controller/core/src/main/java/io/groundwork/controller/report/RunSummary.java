@@ -46,7 +46,7 @@ final class RunSummary implements Summary {
               : endpoint.text();
       out.append(Format.joined(endpoint.component(), text)).append('\n');
     }
-    FailureReasons.of(runState).forEach(why -> out.append(style.bad(why)).append('\n'));
+    out.append(FailureReasons.text(runState, style));
     for (Event.SupportBundleWritten archive : runState.archives) {
       out.append("Support archive with diagnosis and logs, secrets masked: ")
           .append(archive.path())
@@ -154,19 +154,36 @@ final class RunSummary implements Summary {
   /**
    * Lists the reasons of a failed run again at its end, with one line for each different advice.
    */
-  private static final class FailureReasons {
+  static final class FailureReasons {
     private FailureReasons() {}
 
-    static List<String> of(RunState runState) {
-      Map<String, List<Reason>> byAdvice =
-          Stream.concat(
-                  runState.drifted.stream().map(Event.ResourceDone::reason),
-                  runState.gates.stream().map(Event.GateChecked::reason))
-              // Without an explanation, the diagnosis found nothing wrong on the node.
-              .filter(reason -> reason != null && !reason.explanation().isEmpty())
-              .collect(
-                  Collectors.groupingBy(Reason::nextStep, LinkedHashMap::new, Collectors.toList()));
-      return byAdvice.entrySet().stream().map(e -> line(e.getKey(), texts(e.getValue()))).toList();
+    static List<Reason> of(RunState runState) {
+      return Stream.concat(
+              runState.drifted.stream().map(Event.ResourceDone::reason),
+              runState.gates.stream().map(Event.GateChecked::reason))
+          // Without an explanation, the diagnosis found nothing wrong on the node.
+          .filter(reason -> reason != null && !reason.explanation().isEmpty())
+          .toList();
+    }
+
+    static String text(RunState runState, Style style) {
+      if (style.isScreen()) {
+        return ErrorBlock.merge(of(runState).stream().map(FailureReasons::block).toList()).stream()
+            .map(block -> block.text("Why", style, Integer.MAX_VALUE))
+            .collect(Collectors.joining());
+      }
+      return of(runState).stream()
+          .collect(Collectors.groupingBy(Reason::nextStep, LinkedHashMap::new, Collectors.toList()))
+          .entrySet()
+          .stream()
+          .map(e -> style.bad(line(e.getKey(), texts(e.getValue()))) + "\n")
+          .collect(Collectors.joining());
+    }
+
+    private static ErrorBlock block(Reason reason) {
+      List<String> steps = ErrorBlocks.steps(reason.nextStep(), null);
+      return ErrorBlock.of(
+          Event.Level.ERROR, reason.host(), "", reason.state(), reason.explanation(), steps);
     }
 
     /**

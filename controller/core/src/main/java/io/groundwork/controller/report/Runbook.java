@@ -35,7 +35,7 @@ public enum Runbook {
           "disks: hanging disk",
           "disks: system disk" ->
           DISK;
-      case "kafka: frozen", "kafka: crashed" -> BROKER;
+      case "kafka: away", "kafka: frozen", "kafka: crashed" -> BROKER;
       case "kafka-controller: one active controller" -> QUORUM;
       case "kafka: not asked" -> line.text().startsWith("kafka-controller ") ? QUORUM : null;
       case "security: certificate", "security: clients-certificate", "security: authority" ->

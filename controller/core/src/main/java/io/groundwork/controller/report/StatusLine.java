@@ -1,5 +1,6 @@
 package io.groundwork.controller.report;
 
+import io.groundwork.agent.annotation.Json;
 import io.groundwork.agent.annotation.NodeOutput;
 import io.groundwork.agent.annotation.Unmasked;
 import io.groundwork.controller.report.Event.Level;
@@ -11,13 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param host null for the whole cluster
  * @param subject what was looked at
  * @param level error if the cluster needs attention
+ * @param nextStep empty if the line knows none
  */
 public record StatusLine(
     @Unmasked String component,
     @Unmasked @Nullable String host,
     @Unmasked String subject,
     Level level,
-    @NodeOutput String text) {
+    @NodeOutput String text,
+    @Json(omitted = true) @NodeOutput String nextStep) {
+  /** Creates a line that leaves the next step to its reader. */
+  public StatusLine(
+      String component, @Nullable String host, String subject, Level level, String text) {
+    this(component, host, subject, level, text, "");
+  }
+
+  /** Names the next step for a terminal. The text may end with it, too. */
+  public StatusLine withNextStep(String step) {
+    return new StatusLine(component, host, subject, level, text, step);
+  }
+
+  /** Adds the next step, also to the end of the text. */
+  public StatusLine followedBy(String step) {
+    return new StatusLine(component, host, subject, level, text + ". " + step, step);
+  }
 
   /** Sums up the lines of these two levels. */
   public static String verdict(int errors, int warnings) {
@@ -25,6 +43,9 @@ public record StatusLine(
         ? "Healthy" + (warnings == 0 ? "" : ", " + Format.count(warnings, "warning"))
         : "Needs attention: " + Format.count(errors, "problem");
   }
+
+  /** The component of the lines about hosts that could not be read. */
+  public static final String HOSTS = "hosts";
 
   /** The subject for a host that answers, but cannot be read because of I/O errors. */
   public static final String DEAD_DISK = "dead disk";

@@ -9,4 +9,9 @@ import io.groundwork.controller.report.Terminal.Style;
 @FunctionalInterface
 interface Summary {
   String text(RunState runState, RunEvent.Summary summary, Style style);
+
+  /** Checks whether the text has the failures, so that they are not printed as they occur. */
+  default boolean includesFailures() {
+    return false;
+  }
 }

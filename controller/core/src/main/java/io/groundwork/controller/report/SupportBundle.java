@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +21,17 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Writes an archive for support if a run has failed: events, diagnosis files and versions. Secrets
- * have already been removed from all of them.
+ * Writes an archive for support if a run has failed, or on request: events, diagnosis files and
+ * versions. Secrets have already been removed from all of them.
  */
 final class SupportBundle implements EventView {
   private static final int MOST_EVENTS = 32 << 20;
 
+  private static final int MOST_LOG_CHARACTERS = 16 << 20;
+
   private final Path file;
+  private final Deque<String> logs = new ArrayDeque<>();
+  private long logCharacters;
   private final EventJson lines = new EventJson(Clock.systemUTC(), true);
   private final StringBuilder events = new StringBuilder();
   private final Map<String, String> papers = new LinkedHashMap<>();
@@ -45,10 +51,41 @@ final class SupportBundle implements EventView {
       papers.put(supportFile.name().replace("..", "__"), supportFile.text());
       return;
     }
+    if (event instanceof ResultEvent.LogMessage entry) {
+      keepNewest(LogLines.of(entry, 0, new Terminal.Style(false, false)));
+      return;
+    }
     String line = full ? null : lines.line(event);
     if (line != null) {
       events.append(line).append('\n');
       full = events.length() > MOST_EVENTS;
+    }
+  }
+
+  private void keepNewest(String entry) {
+    logs.addLast(entry);
+    logCharacters += entry.length();
+    while (logCharacters > MOST_LOG_CHARACTERS) {
+      logCharacters -= logs.removeFirst().length();
+    }
+  }
+
+  /** Writes the archive that the user has asked for, and returns its event or the failure. */
+  Optional<Event> writeOnRequest(RunEvent.Summary summary) {
+    if (summary.exitCode() == ExitCodes.BAD_INPUT || summary.exitCode() == ExitCodes.INTERRUPTED) {
+      return Optional.empty();
+    }
+    papers.put("logs.txt", String.join("", logs));
+    try {
+      return Optional.of(write(summary));
+    } catch (IOException e) {
+      return Optional.of(
+          new Event.Failed(
+              null,
+              "-o " + file,
+              "cannot be written: " + e,
+              "Use another file.",
+              ExitCodes.BAD_INPUT));
     }
   }
 
@@ -67,17 +104,21 @@ final class SupportBundle implements EventView {
     if (!failed) {
       return Optional.empty();
     }
-    String last = lines.line(summary);
-    Map<String, byte[]> entries = new LinkedHashMap<>();
-    entries.put("events.jsonl", bytes(events + (last == null ? "" : last) + "\n"));
-    papers.forEach((name, text) -> entries.put(name, bytes(text)));
     try {
-      SupportBundleWriter.write(file, entries);
-      return Optional.of(new Event.SupportBundleWritten(file.toString()));
+      return Optional.of(write(summary));
     } catch (IOException e) {
       System.err.println("cannot write the support archive: " + e);
       return Optional.empty();
     }
+  }
+
+  private Event write(RunEvent.Summary summary) throws IOException {
+    String last = lines.line(summary);
+    Map<String, byte[]> entries = new LinkedHashMap<>();
+    entries.put("events.jsonl", bytes(events + (last == null ? "" : last) + "\n"));
+    papers.forEach((name, text) -> entries.put(name, bytes(text)));
+    SupportBundleWriter.write(file, entries);
+    return new Event.SupportBundleWritten(file.toString());
   }
 
   private static byte[] bytes(String text) {
@@ -100,7 +141,9 @@ final class SupportBundle implements EventView {
      * @param entries contents by relative path
      */
     static void write(Path file, Map<String, byte[]> entries) throws IOException {
-      try (OutputStream out = create(file)) {
+      // Outside the block, which deletes only a file that was created here.
+      OutputStream out = create(file);
+      try (out) {
         pack(out, name(file), entries);
       } catch (IOException e) {
         Files.deleteIfExists(file);

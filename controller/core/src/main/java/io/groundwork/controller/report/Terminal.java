@@ -2,6 +2,7 @@ package io.groundwork.controller.report;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The standard streams of the process. No other class writes to them. */
 public final class Terminal {
@@ -17,6 +18,11 @@ public final class Terminal {
     say(LineWrap.wrap(text, columns()));
   }
 
+  /** Prints a text behind a label, and aligns its further lines with its first. */
+  public static void sayLabelled(String label, String text) {
+    say(LineWrap.hanging(label, text, columns()));
+  }
+
   /** Returns whether output to stdout was lost, because of a full disk or a closed pipe. */
   public static boolean hasWriteError() {
     return System.out.checkError();
@@ -26,6 +32,17 @@ public final class Terminal {
   public static void warn(String line) {
     new PrintStream(System.err, true, StandardCharsets.UTF_8)
         .println(LineWrap.wrap(Format.continued(TerminalSanitizer.clean(line)), columns()));
+  }
+
+  /** Prints failures on stderr, for a command that has no report. */
+  public static void warn(List<Event.Failed> failures) {
+    if (isScreen()) {
+      String text = ErrorBlocks.text(failures, new Style(false, true));
+      new PrintStream(System.err, true, StandardCharsets.UTF_8)
+          .print(LineWrap.wrap(TerminalSanitizer.clean(text), columns()));
+    } else {
+      failures.forEach(failure -> warn("groundwork: " + Format.failure(failure)));
+    }
   }
 
   /** Returns stdout with UTF-8 encoding, independent of the locale. */
@@ -40,6 +57,11 @@ public final class Terminal {
   @SuppressWarnings("SystemConsoleNull") // The launcher sets jdk.console, so it can be null.
   public static boolean isLive() {
     return System.console() != null && !"dumb".equals(System.getenv("TERM"));
+  }
+
+  /** Returns whether stdout is a terminal, even one that cannot be redrawn or asked. */
+  public static boolean isScreen() {
+    return isLive() || System.getProperty("groundwork.columns") != null;
   }
 
   /**
@@ -63,8 +85,19 @@ public final class Terminal {
     return no == null || no.isEmpty();
   }
 
-  /** Colours text with the standard SGR sequences of ECMA-48, or leaves it as it is. */
-  record Style(boolean colour) {
+  /**
+   * Colours text with the standard SGR sequences of ECMA-48, or leaves it as it is.
+   *
+   * @param isScreen whether a person reads the text at a terminal. Scripts get one line an event
+   */
+  record Style(boolean colour, boolean isScreen) {
+    String of(Event.Level level, String text) {
+      return switch (level) {
+        case PASS -> good(text);
+        case WARNING -> changed(text);
+        case ERROR -> bad(text);
+      };
+    }
 
     String good(String text) {
       return paint("32", text);

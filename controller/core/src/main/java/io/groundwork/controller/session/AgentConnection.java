@@ -8,6 +8,7 @@ import io.groundwork.agent.wire.ProtocolException;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
+import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import java.io.IOException;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class AgentConnection implements AutoCloseable {
     this.reader = new FrameReader<>(channel.out(), Reply.class);
     this.writer = new FrameWriter<>(channel.in(), Request.class);
     this.archiveUploads = new ArchiveUploads(host, writer, archiveSource);
-    this.log = new LogTail(channel.err());
+    this.log = new LogTail(host, channel.err());
     this.heartbeat = new Heartbeat(writer, silenceMillis, this::cut);
   }
 
@@ -168,6 +169,8 @@ final class AgentConnection implements AutoCloseable {
       archiveUploads.downloaded(progress);
     } else if (reply instanceof Reply.CancelTransfer) {
       archiveUploads.stop(frame.id());
+    } else if (reply instanceof Reply.ClientLog entry) {
+      DebugLog.write(host, "client", entry.line());
     } else if (reply instanceof Reply.Ended) {
       handleLoss("the agent ended");
     } else if (!(reply instanceof Reply.Alive)) {

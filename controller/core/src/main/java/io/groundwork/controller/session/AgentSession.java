@@ -15,6 +15,7 @@ import io.groundwork.agent.server.AgentDirectory;
 import io.groundwork.agent.wire.Preamble;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
+import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import io.groundwork.controller.session.SessionException.LockHeldException;
@@ -84,6 +85,9 @@ public final class AgentSession implements Session {
       Reply first = connection.awaitReply(greeting, HELLO_MILLIS);
       connection.forget(greeting);
       boolean probe = requireOurs(host, first, digest).probe();
+      if (DebugLog.isOpen()) {
+        connection.sendOneWay(new Request.EnableClientLog());
+      }
       return new AgentSession(
           host, connection, new ProbeInstaller(connection, probe, deliverProbe, probeBytes));
     } catch (SessionException e) {
@@ -192,9 +196,21 @@ public final class AgentSession implements Session {
   public Answer send(NodeQuery<?> query) {
     probeInstaller.requireReady(query);
     long limit = query.timeoutMillis() + ASK_GRACE_MILLIS;
-    return agentRequests
-        .send(new Request.Query(query), Reply.Answered.class, limit, "the query")
-        .answer();
+    long began = System.nanoTime();
+    Answer answer =
+        agentRequests
+            .send(new Request.Query(query), Reply.Answered.class, limit, "the query")
+            .answer();
+    if (DebugLog.isOpen()) {
+      // Only the type: a query and its answer may hold passwords.
+      String type = query.getClass().getName().replaceFirst(".*\\.", "");
+      String outcome = answer instanceof Answer.Failure failure ? ": " + failure.reason() : "";
+      DebugLog.write(
+          host,
+          "agent",
+          type + " took " + (System.nanoTime() - began) / 1_000_000 + " ms" + outcome);
+    }
+    return answer;
   }
 
   @Override

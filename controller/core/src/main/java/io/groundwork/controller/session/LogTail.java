@@ -1,5 +1,6 @@
 package io.groundwork.controller.session;
 
+import io.groundwork.controller.report.DebugLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,10 +9,12 @@ import java.util.Arrays;
 /** Reads a stream and keeps its last lines, so that error messages can quote them. */
 final class LogTail implements Runnable {
   private static final int KEPT = 8 << 10;
+  private final String host;
   private final InputStream in;
   private byte[] kept = new byte[0];
 
-  LogTail(InputStream in) {
+  LogTail(String host, InputStream in) {
+    this.host = host;
     this.in = in;
   }
 
@@ -26,6 +29,9 @@ final class LogTail implements Runnable {
       byte[] note =
           ("(the log was interrupted: " + e.getMessage() + ")").getBytes(StandardCharsets.UTF_8);
       add(note, note.length);
+    }
+    if (!text().isEmpty()) {
+      DebugLog.write(host, "agent", text());
     }
   }
 

@@ -80,6 +80,7 @@ final class Authentication {
 
   private boolean isAccepted(SSHClient client, Attempt attempt) throws TransportException {
     tried.add(attempt.label());
+    new SshLog(sshTarget.host()).write("offering " + attempt.label());
     try {
       client.auth(sshTarget.user(), attempt.method());
       return true;

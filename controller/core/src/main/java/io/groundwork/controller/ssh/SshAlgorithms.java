@@ -8,6 +8,7 @@ import com.hierynomus.sshj.transport.kex.DHGroups;
 import com.hierynomus.sshj.transport.kex.ExtInfoClientFactory;
 import com.hierynomus.sshj.transport.mac.Macs;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
+import io.groundwork.agent.resource.Service;
 import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.KeyFactory;
@@ -25,7 +26,6 @@ import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.ConfigImpl;
 import net.schmizz.sshj.common.Factory.Named;
 import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.common.SecurityUtils;
 import net.schmizz.sshj.signature.SignatureRSA;
 import net.schmizz.sshj.transport.compression.NoneCompression;
@@ -35,8 +35,6 @@ import net.schmizz.sshj.transport.kex.ECDHNistP;
 import net.schmizz.sshj.transport.random.JCERandom;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
 import net.schmizz.sshj.userauth.keyprovider.PKCS8KeyFile;
-import org.slf4j.Logger;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * The algorithms that are offered in the handshake: those that the JDK's own providers execute
@@ -58,9 +56,9 @@ final class SshAlgorithms extends ConfigImpl {
     Security.addProvider(new EcdsaAlias());
   }
 
-  SshAlgorithms() {
+  SshAlgorithms(SshLog log) {
     registerProviders();
-    setLoggerFactory(new SilentLoggerFactory());
+    setLoggerFactory(log);
     setVersion("Groundwork");
     setRandomFactory(new SingletonRandomFactory(new JCERandom.Factory()));
     setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
@@ -158,20 +156,6 @@ final class SshAlgorithms extends ConfigImpl {
       protected Key engineTranslateKey(Key key) throws InvalidKeyException {
         return factory.translateKey(key);
       }
-    }
-  }
-
-  /** Suppresses the log of the SSH library. Relevant errors are reported as exceptions. */
-  private static final class SilentLoggerFactory implements LoggerFactory {
-
-    @Override
-    public Logger getLogger(String name) {
-      return NOPLogger.NOP_LOGGER;
-    }
-
-    @Override
-    public Logger getLogger(Class<?> type) {
-      return NOPLogger.NOP_LOGGER;
     }
   }
 }

@@ -28,7 +28,7 @@ public final class SshClassDataTraining {
 
   public static void main(String[] arguments)
       throws GeneralSecurityException, Buffer.BufferException {
-    new SSHClient(new SshAlgorithms());
+    new SSHClient(new SshAlgorithms(new SshLog("training")));
     agree("X25519", "X25519");
     agree("EC", "ECDH");
     signEd25519();

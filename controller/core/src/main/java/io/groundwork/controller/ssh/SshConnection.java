@@ -61,8 +61,8 @@ final class SshConnection implements AutoCloseable {
 
   private final SshTarget sshTarget;
   private final SshLink link;
-  private final SshAlgorithms algorithms = new SshAlgorithms();
-  private final LinkClient client = new LinkClient(algorithms);
+  private final SshAlgorithms algorithms;
+  private final LinkClient client;
   private final Set<CommandInput> inputs = ConcurrentHashMap.newKeySet();
   private final Lock tunnelTurn = new ReentrantLock(true);
   private volatile Runnable onClose = () -> {};
@@ -70,6 +70,8 @@ final class SshConnection implements AutoCloseable {
   SshConnection(SshTarget sshTarget, SshLink link) {
     this.sshTarget = sshTarget;
     this.link = link;
+    this.algorithms = new SshAlgorithms(new SshLog(sshTarget.host()));
+    this.client = new LinkClient(algorithms);
     // Called before the library waits for pending writes.
     client.getTransport().setDisconnectListener((reason, message) -> stopWriting());
     client.getConnection().setTimeoutMs(REPLY_MILLIS);

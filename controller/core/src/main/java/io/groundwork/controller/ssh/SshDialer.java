@@ -138,6 +138,8 @@ final class SshDialer {
 
   private static SshConnection attempt(Route route, Handshake handshake) throws SshLink.Dropped {
     SshOptions options = route.options();
+    SshLog log = new SshLog(route.target().host());
+    log.write("connecting to " + route.target().label());
     SshConnection connection = new SshConnection(route.target(), route.links().get());
     try (ConnectionDeadline deadline =
         new ConnectionDeadline(options.timeout(), connection::forceClose)) {
@@ -145,6 +147,7 @@ final class SshDialer {
         connection.connect(handshake, options.timeout());
         return connection;
       } catch (IOException e) {
+        log.write("the connection failed", e);
         if (e instanceof SshLink.Dropped dropped && !deadline.expired()) {
           throw dropped;
         }

@@ -15,7 +15,7 @@ class ConsoleLinesTest {
     Event failed =
         new Event.ResourceDone(
             "node1", "playbook", "Cron", "packages cron", Outcome.STUCK, List.of(), 7, error);
-    assertThat(new ConsoleLines(new Style(false), Detail.NORMAL).of(failed))
+    assertThat(new ConsoleLines(new Style(false, false), Detail.NORMAL).of(failed))
         .containsOnlyOnce("packages cron")
         .contains("failed · no repository has it · Add one.");
   }

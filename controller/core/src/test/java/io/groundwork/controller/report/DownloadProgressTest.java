@@ -14,7 +14,7 @@ class DownloadProgressTest {
 
   @Test
   void theLiveLineEndsWithTheDownload() {
-    LiveLines lines = new LiveLines(100, 30, new Style(false));
+    LiveLines lines = new LiveLines(100, 30, new Style(false, false));
 
     progress.onProgress("kafka.tgz", 5, 10);
     assertThat(lines.of(state)).singleElement().asString().endsWith("downloading kafka.tgz: 50 %");

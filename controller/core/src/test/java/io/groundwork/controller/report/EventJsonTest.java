@@ -205,6 +205,8 @@ class EventJsonTest {
         new ResultEvent.RunsDiffer(
             host, t.apply("time"), t.apply("unpacking"), t.apply("1 s"), t.apply("2 s")),
         new ResultEvent.PageWritten(t.apply("20260504-120000-install-7"), t.apply("/h/run.html")),
+        new ResultEvent.LogMessage(host, component, TIME, t.apply("ERROR failed\n\tat a.B")),
+        new ResultEvent.StatusOverview(List.of(), List.of(), List.of()),
         new ResultEvent.SettingExplained(
             "kafka.heap",
             "size",

@@ -29,6 +29,11 @@ class HostileTextTest {
               "phase",
               "check",
               "unit",
+              "service",
+              "name",
+              "subject",
+              "roles",
+              "away",
               "gate",
               "verdict",
               "hosts",
@@ -36,7 +41,9 @@ class HostileTextTest {
               "restarts")
           .collect(
               Collectors.toMap(
-                  field -> field, field -> field.endsWith("s") ? List.of("node1") : "node1"));
+                  field -> field,
+                  field ->
+                      field.endsWith("s") || field.equals("away") ? List.of("node1") : "node1"));
 
   /** Events that contain no text from a node. */
   private static final Set<Class<?>> LOCAL =
@@ -48,6 +55,8 @@ class HostileTextTest {
         new PlanSummary(true),
         new PlanSummary(false),
         new CheckSummary(),
+        new StatusScreen(NO_WRAPPING, 24, true, false),
+        new LogLines(true),
         new FactsSummary(),
         new ValidateSummary(),
         new HistorySummary());
@@ -77,7 +86,7 @@ class HostileTextTest {
         new ConsoleView(
             out,
             terminal,
-            new Style(false),
+            new Style(false, terminal),
             ConsoleLines.Detail.ALL,
             summary,
             new RunState(() -> 0),

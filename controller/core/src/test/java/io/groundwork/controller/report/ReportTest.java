@@ -304,8 +304,6 @@ class ReportTest {
       report.add(failed("node3", "unreachable", "10.77.0.13:22 did not answer within 9 s"));
     }
     assertThat(console.out.toString())
-        .contains(
-            "node3 · unreachable · 10.77.0.13:22 did\n  not answer within 9 s · Compare the\n"
-                + "  fingerprints.");
+        .contains("  Cause:  10.77.0.13:22 did not answer\n          within 9 s\n");
   }
 }

@@ -77,7 +77,7 @@ class SummaryTest {
     String before = System.setProperty("groundwork.columns", "80");
     try {
       RunEvent.Summary summary = new EventCounts(new ExitCodes(3)).summary(HostStates.of(0), 1);
-      assertThat(new HistorySummary().text(runState, summary, new Style(false)).lines())
+      assertThat(new HistorySummary().text(runState, summary, new Style(false, false)).lines())
           .allMatch(line -> line.length() <= 80)
           .first()
           .asString()
@@ -270,7 +270,7 @@ class SummaryTest {
             new StatusLine("kafka", null, "members", Level.ERROR, "2 of 3 running"),
             new StatusLine("kafka", "node3", "away", Level.ERROR, "failed for 12 min"),
             new StatusLine("disks", null, "fullest", Level.PASS, "node1: 40 % full"));
-    try (Report report = console.open(false, new StatusSummary(false))) {
+    try (Report report = console.open(false, new StatusSummary())) {
       report.add(new Event.ClusterStatus(lines));
       report.finish(HostStates.of(3));
     }

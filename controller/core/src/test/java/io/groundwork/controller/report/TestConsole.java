@@ -18,7 +18,7 @@ final class TestConsole {
         new ConsoleView(
             out,
             terminal,
-            new Style(terminal),
+            new Style(terminal, terminal),
             summary instanceof PlanSummary ? ConsoleLines.Detail.BRIEF : ConsoleLines.Detail.NORMAL,
             summary,
             new RunState(() -> now),

@@ -28,7 +28,7 @@ class PrivateKeysTest {
   @BeforeEach
   void setUp() {
     requireTool("ssh-keygen");
-    new SshAlgorithms(); // every connection does this before it reads a key
+    new SshAlgorithms(new SshLog("node1")); // every connection does this before it reads a key
     assertThat(Security.getProvider("BC")).isNull();
   }
 

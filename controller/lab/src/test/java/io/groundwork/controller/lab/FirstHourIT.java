@@ -70,10 +70,14 @@ class FirstHourIT {
             .replace("/var/lib/groundwork-lab/lab", lab.directory().toString())
             .replace("--delete-data lab", "--delete-data " + name);
     List<String> exit = Page.matches("# exit code (\\d+)", commands);
+    // Only at a terminal is the status a table.
+    String atTerminal =
+        script.replaceAll(
+            "(?m)^(\\./groundwork status [^#\\n]*)", "TERM=dumb script -qec '$1' /dev/null ");
     CommandOutput result =
         RunningCommand.start(
                 Map.of("GROUNDWORK_BUILD", "no"),
-                List.of("env", "--chdir=" + checkout, "bash", "-ec", script))
+                List.of("env", "--chdir=" + checkout, "bash", "-ec", atTerminal))
             .await(TIMEOUT)
             .expectExit(exit.isEmpty() ? 0 : Integer.parseInt(exit.get(0)));
     System.out.println(result);

@@ -3,6 +3,8 @@ package io.groundwork.controller.command.console;
 import io.groundwork.agent.query.KafkaUsage;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.controller.command.status.CheckResults;
+import io.groundwork.controller.command.status.MachineReading;
 import io.groundwork.controller.command.status.StatusReader;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext;

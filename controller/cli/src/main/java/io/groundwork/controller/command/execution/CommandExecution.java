@@ -19,6 +19,7 @@ import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Masker;
 import io.groundwork.inventory.SecretPrograms;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -42,7 +43,7 @@ public final class CommandExecution {
   private final RunInfo run;
   private final Cancellation cancellation = new Cancellation();
   private List<String> ignored = List.of();
-  private @Nullable Path planFile;
+  private @Nullable Path outputFile;
   private @Nullable OfferedJdks offeredJdks;
 
   public CommandExecution(GlobalOptions options, CommandKind commandKind) {
@@ -51,9 +52,9 @@ public final class CommandExecution {
     this.run = CurrentRun.of(commandKind, options.inventory());
   }
 
-  /** Saves the plan in this file, unless it is null. */
-  public CommandExecution savePlan(@Nullable Path file) {
-    planFile = file;
+  /** Saves the plan or the support archive in this file, unless it is null. */
+  public CommandExecution writing(@Nullable Path file) {
+    outputFile = file;
     return this;
   }
 
@@ -150,6 +151,9 @@ public final class CommandExecution {
       inventory = SudoPasswordPrompt.ask(read);
       report.mask(InventorySecrets.mask(inventory));
     }
+    if (commandKind == CommandKind.LOGS) {
+      report.mask(new Masker(InventorySecrets.withComputed(inventory))::mask);
+    }
     RunScope scope =
         RunScope.of(
                 inventory,
@@ -181,6 +185,7 @@ public final class CommandExecution {
     boolean quick =
         commandKind == CommandKind.STATUS
             || commandKind == CommandKind.WATCH
+            || commandKind == CommandKind.LOGS
             || commandKind == CommandKind.CONSOLE;
     return Duration.ofSeconds(quick ? 3 : Integer.MAX_VALUE);
   }
@@ -193,7 +198,7 @@ public final class CommandExecution {
             !json && Terminal.isLive(),
             Terminal.wantsColour() && !options.noColor,
             options.verbose,
-            planFile);
+            outputFile);
     try (Report report =
         ReportFactory.open(
             commandKind,

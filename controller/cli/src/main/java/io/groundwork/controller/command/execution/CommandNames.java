@@ -18,7 +18,7 @@ public final class CommandNames {
           new Group(
               "Connect clients and tools",
               List.of("client", "requests", "metrics", "kubeconfig", "manifests")),
-          new Group("Watch it", List.of("status", "console", "facts", "history", "report")),
+          new Group("Watch it", List.of("status", "logs", "console", "facts", "history", "report")),
           new Group(
               "Maintain it",
               List.of("restart", "stop", "start", "rebalance", "reboot", "reinstall")),

@@ -104,6 +104,13 @@ public final class GlobalOptions {
   boolean verbose;
 
   @Option(
+      names = "--debug",
+      scope = ScopeType.INHERIT,
+      description =
+          "Write what SSH and Kafka's clients do to a file, without payloads and secrets.")
+  public boolean debug;
+
+  @Option(
       names = "--ask-sudo-password",
       scope = ScopeType.INHERIT,
       description =

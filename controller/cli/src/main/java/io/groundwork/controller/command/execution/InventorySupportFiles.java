@@ -33,7 +33,7 @@ final class InventorySupportFiles {
     }
   }
 
-  private static String versions() {
+  static String versions() {
     return BuildVersion.text()
         + "\nJava "
         + System.getProperty("java.runtime.version")

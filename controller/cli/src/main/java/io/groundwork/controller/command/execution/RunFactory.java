@@ -6,12 +6,14 @@ import io.groundwork.controller.archive.InventoryArchives.UnusableArchivesExcept
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostDownloads;
+import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.PlaybookReader;
 import io.groundwork.controller.engine.PlaybookReader.PlaybookException;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.Ticker;
+import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.report.DownloadProgress;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent;
@@ -62,6 +64,9 @@ final class RunFactory {
       RunInfo run,
       Duration tcpTimeout,
       @Nullable OfferedJdks offered) {
+    if (DebugLog.isOpen()) {
+      DebugLog.hide(InventorySecrets.withComputed(inventory));
+    }
     ReportedArchives archives = new ReportedArchives(inventory.file(), report);
     return new RunInputs(
         inventory,

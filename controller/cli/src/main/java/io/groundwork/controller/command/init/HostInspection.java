@@ -2,6 +2,7 @@ package io.groundwork.controller.command.init;
 
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.engine.HostExecutor;
+import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.controller.ssh.SshInspector;
@@ -30,6 +31,7 @@ final class HostInspection {
   HostInspection(List<NamedHost> hosts, Inventory logins) throws IOException {
     this.hosts = hosts;
     this.logins = logins;
+    DebugLog.hide(logins.secrets());
   }
 
   /** Returns inspect.sh as one line. */

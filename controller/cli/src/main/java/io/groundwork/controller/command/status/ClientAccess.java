@@ -36,7 +36,12 @@ public final class ClientAccess {
   private final NodeQueries nodeQueries;
 
   /** What holds for an endpoint of a component. The endpoints stand between the two texts. */
-  private record Admission(String component, Level level, String before, String after) {}
+  private record Admission(
+      String component, Level level, String before, String after, String nextStep) {
+    Admission(String component, Level level, String before, String after) {
+      this(component, level, before, after, "");
+    }
+  }
 
   private record ClientEndpoint(String text, Admission admission) {}
 
@@ -80,7 +85,8 @@ public final class ClientAccess {
                     null,
                     "clients",
                     each.level(),
-                    each.before() + Format.shortList(endpoints) + each.after())));
+                    each.before() + Format.shortList(endpoints) + each.after(),
+                    each.nextStep())));
     return lines;
   }
 
@@ -150,6 +156,7 @@ public final class ClientAccess {
         component,
         isShut ? Level.WARNING : Level.PASS,
         "firewalld admits no client to ",
-        ". " + Baseline.howToAdmitClients(host));
+        ". " + Baseline.howToAdmitClients(host),
+        Baseline.howToAdmitClients(host));
   }
 }

@@ -54,7 +54,8 @@ final class LostMajorities {
             other ->
                 lines.add(
                     new StatusLine(
-                        other, null, "not asked", Level.WARNING, name + " has no majority")));
+                            other, null, "not asked", Level.WARNING, name + " has no majority")
+                        .withNextStep("Bring back the members of " + name + ".")));
       }
     }
   }

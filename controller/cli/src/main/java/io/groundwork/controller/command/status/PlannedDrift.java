@@ -42,11 +42,12 @@ final class PlannedDrift {
                     String.join(", ", drifted.subList(0, Math.min(SHOWN, drifted.size())));
                 lines.add(
                     new StatusLine(
-                        NAME,
-                        host,
-                        "would change",
-                        Level.WARNING,
-                        drifted.size() + ": " + names + more));
+                            NAME,
+                            host,
+                            "would change",
+                            Level.WARNING,
+                            drifted.size() + ": " + names + more)
+                        .withNextStep("Run groundwork plan for the differences."));
               }
             });
     return lines.isEmpty()

@@ -122,10 +122,10 @@ final class ServiceReports {
   }
 
   private static StatusLine line(String component, Finding found) {
-    String text =
-        found.why().isEmpty()
-            ? found.seen()
-            : found.seen() + "; " + found.why() + ". " + found.action();
-    return new StatusLine(component, found.host(), found.check(), found.level(), text);
+    String text = found.why().isEmpty() ? found.seen() : found.seen() + "; " + found.why();
+    StatusLine line = new StatusLine(component, found.host(), found.check(), found.level(), text);
+    return found.why().isEmpty()
+        ? line.withNextStep(found.action())
+        : line.followedBy(found.action());
   }
 }

@@ -6,6 +6,7 @@ import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.report.history.RunLogs;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -20,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
       "Shows on one screen how the clusters are. Changes nothing.",
       "",
       "Shows members that are away, partitions that lack replicas, the space on data disks, and"
-          + " which host may stop now. Exit code 3 if something needs attention."
+          + " which host may stop now. A terminal gets a table, in which -v lists every host; a pipe gets one line for each check. Exit code 3 if something needs attention."
     },
     footer = {
       "",
@@ -46,6 +47,9 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     StatusOperation operation = new StatusOperation(plan, new RunLogs(LocalDirectories.runs()));
+    if (options.output == GlobalOptions.Output.text && Terminal.isScreen()) {
+      operation = operation.withTable(options.inventory);
+    }
     if (!watch) {
       return new CommandExecution(options, CommandKind.STATUS).run(operation);
     }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.status;
 
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
@@ -8,11 +9,16 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.console.ClusterPicture;
 import io.groundwork.controller.report.history.RunLogs;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of the running clusters: their read-only gates, each checked once, the services
@@ -21,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 public final class StatusOperation implements Operation {
   private final boolean plans;
   private final RunLogs runLogs;
+  private boolean hasTable;
+  private @Nullable String inventoryFile;
 
   /**
    * @param plans whether to add what an install would change
@@ -29,6 +37,17 @@ public final class StatusOperation implements Operation {
   public StatusOperation(boolean plans, RunLogs runLogs) {
     this.plans = plans;
     this.runLogs = runLogs;
+  }
+
+  /**
+   * Also reports the overview that a terminal shows.
+   *
+   * @param inventory the file as typed, for the next commands; null for the default
+   */
+  public StatusOperation withTable(@Nullable String inventory) {
+    hasTable = true;
+    inventoryFile = inventory;
+    return this;
   }
 
   @Override
@@ -44,10 +63,15 @@ public final class StatusOperation implements Operation {
     PlanContext planContext =
         plans ? reached : StatusReader.withoutArchives(context.runInputs(), reached);
     StatusReader reader = new StatusReader(context, planContext);
-    CompletableFuture<StatusReader.ClusterAnswers> answers = context.executor().start(reader::ask);
-    var clients = context.executor().start(() -> ClientAccess.lines(context, planContext));
-    List<StatusLine> members = reader.memberLines(runLogs);
-    List<StatusLine> lines = new ArrayList<>(HostExecutor.join(answers).after(members));
+    HostExecutor executor = context.executor();
+    var results = executor.start(() -> ask(context, planContext, reader));
+    var partitions = executor.start(() -> ledPartitions(context, planContext, reader));
+    var clients = executor.start(() -> ClientAccess.lines(context, planContext));
+    ClusterPicture picture =
+        MachineReading.of(context, planContext, reader, runLogs, List.of())
+            .with(HostExecutor.join(results))
+            .picture();
+    List<StatusLine> lines = new ArrayList<>(picture.lines());
     lines.addAll(HostExecutor.join(clients));
     if (plans) {
       lines.addAll(PlannedDrift.lines(context, planContext));
@@ -55,6 +79,29 @@ public final class StatusOperation implements Operation {
     List<String> components = lines.stream().map(StatusLine::component).distinct().toList();
     lines.sort(Comparator.comparingInt(line -> components.indexOf(line.component())));
     context.report(new ClusterStatus(lines));
+    if (hasTable) {
+      context.report(
+          new StatusOverviews(
+                  picture.withLines(lines), HostExecutor.join(partitions), inventoryFile)
+              .overview());
+    }
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
+  }
+
+  /** Only the table shows leaders, so scripts need not wait for them. */
+  private CheckResults ask(RunContext context, PlanContext planContext, StatusReader reader) {
+    return hasTable
+        ? CheckResults.ask(context, planContext, reader)
+        : new CheckResults(Instant.now(), reader.ask(), Map.of());
+  }
+
+  private Map<String, Integer> ledPartitions(
+      RunContext context, PlanContext planContext, StatusReader reader) {
+    Map<String, Integer> counts = new HashMap<>();
+    for (String name : hasTable ? reader.askableComponents() : List.<String>of()) {
+      Component component = Objects.requireNonNull(context.runInputs().components().get(name));
+      counts.putAll(component.liveChecks(planContext).ledPartitions(context.sessionPool()));
+    }
+    return counts;
   }
 }

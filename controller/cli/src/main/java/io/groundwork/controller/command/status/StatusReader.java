@@ -30,12 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of the running clusters, in two parts. Which members run follows from the facts
  * at once. The rest is asked of the clusters, and may wait for a member that has just failed.
  */
 public final class StatusReader {
+  static final String FULLEST = "fullest";
+
   /** What planning reads from a JDK's archive. */
   private static final Map<String, String> RELEASE = Map.of("JAVA_VERSION", "17");
 
@@ -44,18 +47,15 @@ public final class StatusReader {
   private final List<Phase> phases;
   private final List<Gate> gates;
   private final ServiceStates services;
+  private @Nullable LostMajorities lost;
 
   /**
    * What the clusters have answered.
    *
    * @param stops for the members that were checked
-   * @param components those that could be asked
    */
   public record ClusterAnswers(
-      List<StatusLine> lines,
-      List<StopVerdict> stops,
-      List<DataDiskUsage.Usage> disks,
-      List<String> components) {
+      List<StatusLine> lines, List<StopVerdict> stops, List<DataDiskUsage.Usage> disks) {
     /** Returns {@link #memberLines} with these, whose counts of members replace the first ones. */
     public List<StatusLine> after(List<StatusLine> memberLines) {
       List<StatusLine> all = new ArrayList<>(memberLines);
@@ -105,8 +105,8 @@ public final class StatusReader {
       Event.Failed copy = context.sessionPool().copyFailure(host).orElse(null);
       if (copy != null) {
         lines.add(
-            new StatusLine(
-                "hosts", host, "copy", Level.ERROR, copy.what() + ". " + copy.nextStep()));
+            new StatusLine("hosts", host, "copy", Level.ERROR, copy.what())
+                .followedBy(copy.nextStep()));
       } else if (context.sessionPool().hasDeadDisk(host)) {
         String text = "the host answers, but its services were not checked, and may still run";
         lines.add(new StatusLine("hosts", host, StatusLine.DEAD_DISK, Level.ERROR, text));
@@ -126,17 +126,11 @@ public final class StatusReader {
    */
   public ClusterAnswers ask() {
     if (planContext.facts().isEmpty()) {
-      return new ClusterAnswers(List.of(), List.of(), List.of(), List.of());
+      return new ClusterAnswers(List.of(), List.of(), List.of());
     }
     HostExecutor executor = context.executor();
-    LostMajorities lost =
-        new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
+    LostMajorities lost = lost();
     List<Phase> askable = phases.stream().filter(phase -> lost.spares(phase.component())).toList();
-    // Questions to a cluster that is down would only wait for their time limits.
-    List<Gate> answerable =
-        gates.stream()
-            .filter(gate -> !services.isDown(gate.component()) && lost.spares(gate.component()))
-            .toList();
     var members = executor.start(() -> new MemberHealth(context, planContext).findings());
     Function<String, List<String>> outages =
         component ->
@@ -145,7 +139,7 @@ public final class StatusReader {
                 .map(Finding::host)
                 .toList();
     StoppableHosts stoppable = new StoppableHosts(context, planContext, services, outages);
-    var verdicts = executor.start(() -> check(context, answerable));
+    var verdicts = executor.start(() -> check(context, answerableGates()));
     var stopLines = executor.start(() -> stoppable.lines(lost::spares));
     var unprotected = executor.start(() -> unprotected(context, askable, services));
     var reports =
@@ -167,17 +161,33 @@ public final class StatusReader {
     lines.addAll(HostExecutor.join(stopLines));
     lines.addAll(HostExecutor.join(unprotected));
     for (Finding gone : new MissingData(context, planContext).findings()) {
-      String text = gone.seen() + ". " + gone.action();
-      lines.add(new StatusLine("disks", gone.host(), gone.check(), gone.level(), text));
+      lines.add(
+          new StatusLine("disks", gone.host(), gone.check(), gone.level(), gone.seen())
+              .followedBy(gone.action()));
     }
     lines.addAll(diskLines(HostExecutor.join(disks)));
     lines.addAll(HostExecutor.join(systemDisks));
     lines.addAll(expiries(context, planContext));
-    return new ClusterAnswers(
-        lines,
-        stoppable.verdicts(),
-        HostExecutor.join(disks),
-        answerable.stream().map(Gate::component).distinct().toList());
+    return new ClusterAnswers(lines, stoppable.verdicts(), HostExecutor.join(disks));
+  }
+
+  /** Returns the components whose clusters can answer. */
+  List<String> askableComponents() {
+    return answerableGates().stream().map(Gate::component).distinct().toList();
+  }
+
+  /** Questions to a cluster that is down would only wait for their time limits. */
+  private List<Gate> answerableGates() {
+    return gates.stream()
+        .filter(gate -> !services.isDown(gate.component()) && lost().spares(gate.component()))
+        .toList();
+  }
+
+  private synchronized LostMajorities lost() {
+    if (lost == null) {
+      lost = new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
+    }
+    return lost;
   }
 
   /** Describes what will stop working at a known time. */
@@ -187,10 +197,14 @@ public final class StatusReader {
       Findings findings = new Findings();
       component.checkExpiry(planContext, findings);
       for (Finding found : findings.all()) {
-        String text = found.seen() + ". " + found.action();
         lines.add(
             new StatusLine(
-                component.schema().name(), found.host(), found.check(), found.level(), text));
+                    component.schema().name(),
+                    found.host(),
+                    found.check(),
+                    found.level(),
+                    found.seen())
+                .followedBy(found.action()));
       }
     }
     return lines;
@@ -230,11 +244,12 @@ public final class StatusReader {
             .map(
                 risk ->
                     new StatusLine(
-                        phase.component(),
-                        risk.host(),
-                        risk.host() == null ? "no spare" : risk.check(),
-                        Level.WARNING,
-                        risk.seen()))
+                            phase.component(),
+                            risk.host(),
+                            risk.host() == null ? "no spare" : risk.check(),
+                            Level.WARNING,
+                            risk.seen())
+                        .withNextStep(risk.action()))
             .toList();
   }
 
@@ -260,14 +275,15 @@ public final class StatusReader {
             .filter(disk -> disk.level() != Level.PASS)
             .map(
                 disk ->
-                    new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text()))
+                    new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text())
+                        .withNextStep(DataDiskUsage.NEXT_STEP))
             .toList();
     return lines.isEmpty()
         ? all.stream().max(Comparator.comparingInt(DataDiskUsage.Usage::percent)).stream()
             .map(
                 disk ->
                     new StatusLine(
-                        "disks", null, "fullest", Level.PASS, disk.host() + ": " + disk.text()))
+                        "disks", null, FULLEST, Level.PASS, disk.host() + ": " + disk.text()))
             .toList()
         : lines;
   }

@@ -24,7 +24,8 @@ public final class StoppableHosts {
   /** For each member, the cluster is asked about all partitions. */
   private static final int MOST_HOSTS = 10;
 
-  private static final String NAME = "may stop now";
+  static final String MAY_STOP = "may stop now";
+  static final String MUST_NOT_STOP = "must not stop";
 
   private final RunContext context;
   private final PlanContext planContext;
@@ -87,7 +88,7 @@ public final class StoppableHosts {
             .toList();
     if (hosts.size() > MOST_HOSTS) {
       String text = "not checked for " + hosts.size() + " hosts; name some with --limit";
-      return List.of(new StatusLine(name, null, NAME, Level.PASS, text));
+      return List.of(new StatusLine(name, null, MAY_STOP, Level.PASS, text));
     }
     Map<String, CompletableFuture<String>> reasons = new LinkedHashMap<>();
     for (String host : hosts) {
@@ -104,17 +105,13 @@ public final class StoppableHosts {
     List<StatusLine> lines = new ArrayList<>();
     if (!free.isEmpty()) {
       String one = free.size() == 1 ? "" : ", one at a time";
-      lines.add(new StatusLine(name, null, NAME, Level.PASS, String.join(", ", free) + one));
+      lines.add(new StatusLine(name, null, MAY_STOP, Level.PASS, String.join(", ", free) + one));
     }
     bound.forEach(
         (why, of) ->
             lines.add(
                 new StatusLine(
-                    name,
-                    null,
-                    "must not stop",
-                    Level.WARNING,
-                    String.join(", ", of) + ": " + why)));
+                    name, null, MUST_NOT_STOP, Level.WARNING, String.join(", ", of) + ": " + why)));
     return lines;
   }
 

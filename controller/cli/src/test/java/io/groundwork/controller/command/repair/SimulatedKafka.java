@@ -8,6 +8,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConsumerGroups;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.LogEnd;
@@ -347,6 +348,11 @@ final class SimulatedKafka {
           true, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     } else if (query instanceof TopicQuery.Describe) {
       return new TopicAnswer.Topics(registered, Map.of(), List.of("orders"));
+    } else if (query instanceof TopicQuery.Leaders) {
+      return new TopicAnswer.Leaders(inSync.isEmpty() ? Map.of() : Map.of(inSync.get(0), 1));
+    } else if (query instanceof KafkaQuery.Groups) {
+      ConsumerGroups.Some none = new ConsumerGroups.Some(0, List.of());
+      return new ConsumerGroups(0, none, none, none, none, none);
     } else if (query instanceof KafkaQuery.Accounts) {
       return new ClusterAnswer.Accounts(Map.of());
     } else if (query instanceof KafkaQuery.OfflineDirectories) {

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures the disks that hold the data directories, as df on their hosts does. */
 public final class DataDiskUsage {
+  /** What to do about a disk that needs attention. */
+  public static final String NEXT_STEP =
+      "Check the disk with df and dmesg on the host. If it is full, free some space or use a larger one.";
+
   private static final int FULL_PERCENT = 95;
   private static final int ALMOST_FULL_PERCENT = 85;
   private static final int DISK_MILLIS = 10_000;
@@ -45,7 +49,7 @@ public final class DataDiskUsage {
           level,
           text,
           "a service that cannot write stops, or takes the directory offline",
-          "Check the disk with df and dmesg on the host. If it is full, free some space or use a larger one.",
+          NEXT_STEP,
           false);
     }
   }

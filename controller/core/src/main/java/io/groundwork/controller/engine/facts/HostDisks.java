@@ -43,12 +43,8 @@ public record HostDisks(RunContext context, PlanContext hosts) {
                         case OTHER -> "unreadable";
                       };
                   lines.add(
-                      new StatusLine(
-                          DISKS,
-                          host,
-                          subject,
-                          Level.ERROR,
-                          each.why() + ". " + SessionException.DiskException.NEXT_STEP));
+                      new StatusLine(DISKS, host, subject, Level.ERROR, each.why())
+                          .followedBy(SessionException.DiskException.NEXT_STEP));
                 }
               }
             });
@@ -94,11 +90,12 @@ public record HostDisks(RunContext context, PlanContext hosts) {
         boolean works = disk != null && disk.isWritable() && each.percent() < 100;
         lines.add(
             new StatusLine(
-                DISKS,
-                host.name(),
-                "system disk",
-                works ? Level.WARNING : Level.ERROR,
-                each.text()));
+                    DISKS,
+                    host.name(),
+                    "system disk",
+                    works ? Level.WARNING : Level.ERROR,
+                    each.text())
+                .withNextStep(DataDiskUsage.NEXT_STEP));
       }
     }
     return lines;

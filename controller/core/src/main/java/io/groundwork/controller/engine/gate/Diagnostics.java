@@ -83,14 +83,20 @@ final class Diagnostics {
   }
 
   private Reason diagnose(String host, DiagnosisRequest diagnosisRequest, String error) {
-    Symptoms symptoms = symptoms(host, diagnosisRequest);
-    if (reportedTargets.add(key(host, diagnosisRequest))) {
-      report(host, diagnosisRequest, symptoms);
-    }
+    Symptoms symptoms = reportOnce(host, diagnosisRequest);
     String seen = new ReturnedProcess(context).addTo(host, diagnosisRequest.unit(), error);
     return cause(host, diagnosisRequest, seen, symptoms)
         .map(cause -> reason(host, symptoms, cause))
         .orElseGet(() -> unknown(host, symptoms));
+  }
+
+  /** Reports the symptoms of a unit or a path, unless the run has done so already. */
+  Symptoms reportOnce(String host, DiagnosisRequest diagnosisRequest) {
+    Symptoms symptoms = symptoms(host, diagnosisRequest);
+    if (reportedTargets.add(key(host, diagnosisRequest))) {
+      report(host, diagnosisRequest, symptoms);
+    }
+    return symptoms;
   }
 
   private static Reason reason(String host, Symptoms symptoms, RecognizedCause cause) {

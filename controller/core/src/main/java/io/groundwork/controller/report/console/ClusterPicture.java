@@ -19,4 +19,8 @@ public record ClusterPicture(
     @Nullable Instant checkedAt,
     List<StatusLine> lines,
     List<MachineCard> machines,
-    List<Event.Failed> failures) {}
+    List<Event.Failed> failures) {
+  public ClusterPicture withLines(List<StatusLine> others) {
+    return new ClusterPicture(readAt, checkedAt, others, machines, failures);
+  }
+}

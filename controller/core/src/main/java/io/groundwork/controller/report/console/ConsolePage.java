@@ -190,12 +190,7 @@ public final class ConsolePage {
 
   /** Returns a command line that a shell takes as it is. */
   public String command(String arguments) {
-    String file = subject.inventory();
-    if (file == null) {
-      return "groundwork " + arguments;
-    }
-    String word = file.matches("[\\w./@:+-]+") ? file : "'" + file.replace("'", "'\\''") + "'";
-    return "groundwork " + arguments + " -i " + word;
+    return Format.command(arguments, subject.inventory());
   }
 
   /** Returns the id of a process that is a broker; else null. */

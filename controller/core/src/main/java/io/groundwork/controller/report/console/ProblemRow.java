@@ -25,10 +25,10 @@ public record ProblemRow(
     @Nullable String command,
     List<StatusLine> consequences) {
   private static final String AWAY = "away";
-  private static final String HOSTS = "hosts";
+  private static final String HOSTS = StatusLine.HOSTS;
 
   /** Returns errors before warnings, and what is away first, because it causes the rest. */
-  static List<ProblemRow> of(ClusterPicture picture, Set<String> startable) {
+  public static List<ProblemRow> of(ClusterPicture picture, Set<String> startable) {
     List<ProblemRow> rows = new ArrayList<>();
     List<Event.Failed> unexplained = new ArrayList<>(picture.failures());
     List<StatusLine> lines =

@@ -1,5 +1,8 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.TopicAnswer;
+import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
 import io.groundwork.agent.resource.KafkaClusterSettings;
@@ -44,6 +47,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +61,8 @@ import org.jspecify.annotations.Nullable;
  * @param component the name of one of these two components
  */
 public record KafkaLiveChecks(PlanContext planContext, String component) implements LiveChecks {
+  private static final int LEADERS_MILLIS = 10_000;
+
   @Override
   public void checkEdits(NodeQueries nodeQueries, Findings findings) {
     voters(findings).ifPresent(voters -> voters.check(nodeQueries));
@@ -183,6 +189,20 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     return Brokers.of(planContext)
         .map(brokers -> new OneController(brokers).controllingBroker(nodeQueries))
         .orElse(null);
+  }
+
+  @Override
+  public Map<String, Integer> ledPartitions(NodeQueries nodeQueries) {
+    Map<String, Integer> counts = new HashMap<>();
+    Brokers brokers = component.equals(Broker.NAME) ? Brokers.of(planContext).orElse(null) : null;
+    if (brokers != null) {
+      var query = new TopicQuery.Leaders(brokers.servers(), LEADERS_MILLIS);
+      QueryResult<TopicAnswer.Leaders> leaders = nodeQueries.ask(brokers.queryHost(), query);
+      for (Broker broker : leaders.isAnswered() ? brokers.reachable() : List.<Broker>of()) {
+        counts.put(broker.name(), leaders.answer().byBroker().getOrDefault(broker.id(), 0));
+      }
+    }
+    return counts;
   }
 
   @Override

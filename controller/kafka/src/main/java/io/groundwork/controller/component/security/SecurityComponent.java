@@ -18,10 +18,13 @@ import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.setting.PortConflict;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.report.DebugLog;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,21 @@ public final class SecurityComponent implements Component, RecordKeeper {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(NAME, SecuritySettings.class, false, true, List.of());
+  }
+
+  /** Returns none if this machine lacks the key: a log must be readable without the CA's folder. */
+  @Override
+  public List<Secret> computedSecrets(Inventory inventory) {
+    try {
+      Credentials credentials = Credentials.ofUsers(inventory);
+      return ServiceAccounts.with(Credentials.users(inventory), inventory).entrySet().stream()
+          .map(account -> new Secret(credentials.password(account.getKey(), account.getValue())))
+          .toList();
+    } catch (InvalidInputException | IllegalStateException e) {
+      DebugLog.write(
+          "-", NAME, "computed passwords are masked only by their names: " + e.getMessage());
+      return List.of();
+    }
   }
 
   private static List<EncryptedPort> ports(Host host) {

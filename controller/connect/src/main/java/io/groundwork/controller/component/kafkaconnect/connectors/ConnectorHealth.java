@@ -148,10 +148,8 @@ public final class ConnectorHealth {
     State own = state.connector().state();
     State target = listed.state().state();
     if (own != target && List.of(State.RUNNING, State.PAUSED, State.STOPPED).contains(own)) {
-      return line(
-          name,
-          Level.ERROR,
-          text + "; the inventory says " + target.word() + ". Run 'groundwork install'.");
+      return line(name, Level.ERROR, text + "; the inventory says " + target.word())
+          .followedBy("Run 'groundwork install'.");
     }
     // The gate reports a connector that has not settled.
     return line(

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record TopicSettings(
     @Setting(
-            doc = "Number of partitions. It can only grow.",
+            doc =
+                "Number of partitions. It can only grow. Default: as it is; for a new topic, the brokers' default.",
             min = 1,
             elsewhere = {"num_partitions", "partition_count"})
         @OnChange(
@@ -30,7 +31,8 @@ public record TopicSettings(
             see = "docs/guides/topics.md#effects-of-a-change")
         @Nullable Integer partitions,
     @Setting(
-            doc = "Number of brokers that have each partition.",
+            doc =
+                "Number of brokers that have each partition. Default: as it is; for a new topic, the brokers' default.",
             min = 1,
             max = Short.MAX_VALUE,
             elsewhere = "replication_factor")
@@ -40,7 +42,8 @@ public record TopicSettings(
             see = "docs/guides/disks.md#change-a-topics-number-of-replicas")
         @Nullable Integer replicas,
     @Setting(
-            doc = "In-sync replicas (ISR) that producers with acks=all need: min.insync.replicas.",
+            doc =
+                "In-sync replicas (ISR) that producers with acks=all need: min.insync.replicas. Default: as it is; for a new topic, the brokers' default.",
             min = 1,
             elsewhere = {"min_insync_replicas", "min_isr"})
         @OnChange(
@@ -48,7 +51,9 @@ public record TopicSettings(
             note = "A higher one is refused if a partition has a smaller ISR now.",
             see = "docs/guides/topics.md#effects-of-a-change")
         @Nullable Integer minInSync,
-    @Setting(doc = "How long messages are kept: 7d, 12h, or forever.")
+    @Setting(
+            doc =
+                "How long messages are kept: 7d, 12h, or forever. Default: as it is; for a new topic, the brokers' default.")
         @OnChange(
             value = NO_RESTART,
             note =

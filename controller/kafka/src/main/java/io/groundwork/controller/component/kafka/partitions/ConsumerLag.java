@@ -71,10 +71,11 @@ public final class ConsumerLag {
     if (groups.overtaken().count() > 0) {
       lines.add(
           line(
-              "overtaken by retention",
-              Level.WARNING,
-              "messages were deleted before these groups read them: "
-                  + names(groups.overtaken(), group -> messages(group, group.missed()))));
+                  "overtaken by retention",
+                  Level.WARNING,
+                  "messages were deleted before these groups read them: "
+                      + names(groups.overtaken(), group -> messages(group, group.missed())))
+              .withNextStep("Raise the topic's retention, or let its consumers catch up."));
     }
     return lines;
   }

@@ -1,7 +1,5 @@
-package io.groundwork.controller.command.console;
+package io.groundwork.controller.command.status;
 
-import io.groundwork.controller.command.status.ServiceStates;
-import io.groundwork.controller.command.status.StatusReader;
 import io.groundwork.controller.command.status.StoppableHosts.StopVerdict;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param results null while the checks for these processes are running
  * @param disks as last measured, whichever processes ran
  */
-record MachineReading(
+public record MachineReading(
     Instant at,
     List<StatusLine> lines,
     List<MachineCard> cards,
@@ -45,7 +43,7 @@ record MachineReading(
     @Nullable CheckResults results,
     List<DataDiskUsage.Usage> disks) {
 
-  static MachineReading of(
+  public static MachineReading of(
       RunContext context,
       PlanContext planContext,
       StatusReader reader,
@@ -60,7 +58,7 @@ record MachineReading(
   }
 
   /** Describes a look that has ended with these failures before it knew the machines. */
-  static MachineReading refused(List<Event.Failed> failures) {
+  public static MachineReading refused(List<Event.Failed> failures) {
     return new MachineReading(
         Instant.now(), List.of(), List.of(), List.copyOf(failures), null, List.of());
   }
@@ -95,12 +93,12 @@ record MachineReading(
   }
 
   /** Checks whether the same machines were reached, and the same processes run there. */
-  boolean hasSameMembers(MachineReading other) {
+  public boolean hasSameMembers(MachineReading other) {
     return cards.equals(other.cards);
   }
 
   /** Keeps the disks of the former reading, and its checks if they still count. */
-  MachineReading after(@Nullable MachineReading former) {
+  public MachineReading after(@Nullable MachineReading former) {
     if (former == null) {
       return this;
     }
@@ -108,11 +106,11 @@ record MachineReading(
     return new MachineReading(at, lines, cards, failures, valid, former.disks);
   }
 
-  MachineReading with(CheckResults others) {
+  public MachineReading with(CheckResults others) {
     return new MachineReading(at, lines, cards, failures, others, others.answers().disks());
   }
 
-  ClusterPicture picture() {
+  public ClusterPicture picture() {
     List<StatusLine> all = results == null ? lines : results.answers().after(lines);
     List<MachineCard> machines =
         cards.stream().map(card -> card.with(processes(card), bars(card))).toList();
