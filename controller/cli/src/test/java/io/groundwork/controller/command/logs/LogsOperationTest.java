@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
 class LogsOperationTest {
@@ -117,6 +119,30 @@ class LogsOperationTest {
         .extracting(Event.Failed::host)
         .containsOnly("node2");
     assertThat(scenario.exit()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kubernetes.yaml, kubelet.service",
+    "kafka-on-kubernetes-nfs.yaml, nfs-server.service",
+    "connect.yaml, kafka-connect.service"
+  })
+  void eachHostCanBeReadWithoutTheOthers(String example, String unit) {
+    PlanContextBuilder hosts = PlanContextBuilder.example(example);
+    List<LogPage.Source> sources = new CopyOnWriteArrayList<>();
+    for (String host : hosts.hosts()) {
+      RunScenario alone = new RunScenario(hosts);
+      alone.limit = List.of(host);
+      alone.nodes.get(host).answers =
+          query -> {
+            sources.add(((LogPage.Query) query).source());
+            return new LogPage(List.of(), LogPage.Position.START, true);
+          };
+      alone.run(new LogsOperation(new LogPage.Filter(0, ""), Mode.ONCE, () -> false));
+    }
+
+    assertThat(sources)
+        .anyMatch(each -> each instanceof LogPage.Journal journal && journal.unit().equals(unit));
   }
 
   @Test
