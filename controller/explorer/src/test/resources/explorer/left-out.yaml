@@ -32,3 +32,5 @@ commands:
     [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
   They create labs:
     [lab, demo]
+  The suite recovery runs it, after the loss of a majority:
+    [recover]

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.QuotaQuery;
+import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.probe.client.AdminBootstrap;
@@ -29,6 +30,7 @@ import io.groundwork.probe.moves.PreferredLeaders;
 import io.groundwork.probe.moves.ReplicaDirectories;
 import io.groundwork.probe.moves.RunningReassignments;
 import io.groundwork.probe.quorum.ControllerClient;
+import io.groundwork.probe.quorum.MetadataLogCopy;
 import io.groundwork.probe.quorum.MetadataLogVoters;
 import io.groundwork.probe.quorum.QuorumChanges;
 import io.groundwork.probe.quorum.StaticQuorumReader;
@@ -93,6 +95,7 @@ final class KafkaHandlers {
     table.on(
         KafkaQuery.StaticQuorum.class, (q, time) -> StaticQuorumReader.read(q.controllers(), time));
     table.on(KafkaQuery.StoredVoters.class, (q, time) -> MetadataLogVoters.read(q.directory()));
+    table.on(RecoveryQuery.MetadataLog.class, (q, time) -> MetadataLogCopy.read(q.directory()));
     table.on(KafkaQuery.AddVoter.class, (q, time) -> controllers(q.controllers(), time).add(q));
     table.on(
         KafkaQuery.RemoveVoter.class, (q, time) -> controllers(q.controllers(), time).remove(q));

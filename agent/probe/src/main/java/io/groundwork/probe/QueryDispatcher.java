@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaAdmins;
@@ -14,6 +15,7 @@ import io.groundwork.probe.login.TokenLogins;
 import io.groundwork.probe.quorum.MetadataLogEpochs;
 import io.groundwork.probe.quorum.MetadataLogMigration;
 import io.groundwork.probe.zookeeper.MigrationZnodes;
+import io.groundwork.probe.zookeeper.ZkDataFiles;
 import io.groundwork.probe.zookeeper.ZkReconfigurer;
 import io.groundwork.probe.zookeeper.ZkRoundTripper;
 import io.groundwork.probe.zookeeper.ZkSessions;
@@ -41,6 +43,7 @@ public final class QueryDispatcher {
     table.on(NodeQuery.ZkTree.class, (q, time) -> ZkTreeReader.read(sessions, q, time));
     table.on(NodeQuery.ZkRoundTrip.class, (q, time) -> ZkRoundTripper.run(sessions, q, time));
     table.on(NodeQuery.ZkMembers.class, (q, time) -> ZkReconfigurer.run(q, time));
+    table.on(RecoveryQuery.ZooKeeperData.class, (q, time) -> ZkDataFiles.read(q));
     table.on(MigrationQuery.Log.class, (q, time) -> MetadataLogMigration.read(q.directory()));
     table.on(
         MigrationQuery.Znodes.class,

@@ -1,5 +1,7 @@
 package io.groundwork.agent.damage;
 
+import io.groundwork.agent.data.DataRecord;
+import io.groundwork.agent.data.RecordedDirectory;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.BufferedInputStream;
@@ -22,6 +24,7 @@ final class DataFiles {
   static final String MALFORMED = "is cut short or malformed";
   static final String WRONG_CHECKSUM = "fails its checksum";
 
+  private static final String VOTER = "/var/lib/groundwork/kafka-controller/voter";
   private static final int MOST_TEXT = 64 << 20;
   private static final int CHUNK = 1 << 20;
 
@@ -64,6 +67,25 @@ final class DataFiles {
     } catch (NoSuchFileException e) {
       return -1;
     }
+  }
+
+  /** Checks whether a controller has run with the identity in a directory, as the guard does. */
+  boolean hasRunWith(String directory, String identity) throws IOException {
+    PathStatus formatted = node.stat(identity);
+    if (formatted == null
+        || DataRecord.read(node)
+            .entry(directory)
+            .filter(each -> each.isInUse() && each.expected() == RecordedDirectory.Expected.FILES)
+            .isEmpty()) {
+      return false;
+    }
+    for (String record : List.of(DataRecord.PATH, VOTER)) {
+      PathStatus known = node.stat(record);
+      if (known != null && formatted.mtimeMillis() <= known.mtimeMillis()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   Optional<String> text(String path) throws IOException {

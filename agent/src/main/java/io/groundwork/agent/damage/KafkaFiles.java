@@ -87,7 +87,22 @@ final class KafkaFiles {
       add(directory + "/" + META, identityProblem(directory), both(logs, identities), null);
       metadata(directory, both(identities, logs), both(identities, logs));
     }
+    if (found.isEmpty() && hasLostLog()) {
+      String log = logs.get(logs.size() - 1).path();
+      found.add(new DamagedFile(log, "has lost its segments", both(logs, identities), null));
+    }
     return found;
+  }
+
+  private boolean hasLostLog() throws IOException {
+    boolean hasRun = false;
+    for (String directory : directories) {
+      if (files.names(directory, METADATA_LOG).stream().anyMatch(name -> name.endsWith(".log"))) {
+        return false;
+      }
+      hasRun = hasRun || files.hasRunWith(directory, directory + "/" + META);
+    }
+    return hasRun;
   }
 
   private Optional<String> identityProblem(String directory) throws IOException {

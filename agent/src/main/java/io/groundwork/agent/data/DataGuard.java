@@ -114,6 +114,22 @@ public record DataGuard(DataRecord record) {
         timeout 5 find "$path/" -maxdepth 2 -type f -name "[0-9]*.$extension" ! -path '*/__cluster_metadata-0/*' ! -path '*-delete/*' ! -path '*-stray/*' "$@"
       }
 
+      # Prints the meta.properties of a controller that has run with it, and has no log any more.
+      # A directory that was formatted since is newer than the records, and has no vote yet.
+      lost_log() {
+        identity=
+        while IFS=$tab read -r _ _ unit use expected _ _ _ _ path; do
+          [ "$unit/$use/$expected" = kafka-controller.service/used/files ] || continue
+          for segment in "$path"/__cluster_metadata-0/*.log; do
+            [ ! -f "$segment" ] || { touch -c "$record" 2>/dev/null; return; }
+          done
+          for known in "$record" "${record%/*}/kafka-controller/voter"; do
+            identity=${identity:-$(find "$path/meta.properties" ! -newer "$known" 2>/dev/null)}
+          done
+        done <"$record"
+        printf %s "$identity"
+      }
+
       before=$([ "$1" != nfs-server.service ] || cat "$exports" 2>/dev/null)
       lines=$(printf '%s\\n' "$before" | sed 's/^# data gone: //')
       failed=0
@@ -133,6 +149,11 @@ public record DataGuard(DataRecord record) {
       done <"$record"
       if [ "$failed/$1" = 0/kafka.service ] && [ -n "$(outdated)" ]; then
         echo "data-gone: $(outdated) is older than at the last stop. When all files are back, run groundwork start." >&2
+        touch "$held" || touch "$held_in_memory"
+        failed=1
+      fi
+      if [ "$failed/$1" = 0/kafka-controller.service ] && [ -n "$(lost_log)" ]; then
+        echo "data-gone: $(lost_log) has no metadata log beside it. Run groundwork plan." >&2
         touch "$held" || touch "$held_in_memory"
         failed=1
       fi

@@ -22,7 +22,8 @@ public record LogSegment(String directory, long baseOffset) {
   private static final int MAGIC = 16;
   private static final int LAST_OFFSET_DELTA = 23;
   private static final int MAX_TIMESTAMP = 35;
-  private static final int HEADER = 43;
+  private static final int PRODUCER_ID = 43;
+  private static final int HEADER = 51;
 
   /** Returns the segments among the sorted files of a partition, the oldest first. */
   public static List<LogSegment> among(String directory, List<String> names) {
@@ -66,6 +67,11 @@ public record LogSegment(String directory, long baseOffset) {
     // After a crash, the index may point beyond the last batch.
     Batches read = tail.endOffset() > baseOffset ? tail : scan(0, Long.MAX_VALUE, node);
     return new LogEnd(read.leaderEpoch(), read.endOffset());
+  }
+
+  /** Returns the highest producer id after the last entry of its index; -1 if there is none. */
+  public long recentProducerId(NodeView node) throws IOException {
+    return scan(lastIndexedPosition(node), Long.MAX_VALUE, node).producerId();
   }
 
   /** Searches the index, which is filled up with zeros while it is open. */
@@ -115,12 +121,13 @@ public record LogSegment(String directory, long baseOffset) {
     return entry.limit() == 12 && entry.getLong(0) == 0;
   }
 
-  private record Batches(long endOffset, int leaderEpoch, long newestMillis) {}
+  private record Batches(long endOffset, int leaderEpoch, long newestMillis, long producerId) {}
 
   /** Reads the complete batches from the position of one, until one has reached a time. */
   private Batches scan(long from, long untilMillis, NodeView node) throws IOException {
     long newest = -1;
     int epoch = -1;
+    long producerId = -1;
     long size = bytes(node);
     long end = baseOffset;
     ByteBuffer chunk = ByteBuffer.allocate(0);
@@ -142,7 +149,8 @@ public record LogSegment(String directory, long baseOffset) {
       end = chunk.getLong(at) + (isBatch ? chunk.getInt(at + LAST_OFFSET_DELTA) : 0) + 1;
       epoch = isBatch ? chunk.getInt(at + LEADER_EPOCH) : -1;
       newest = Math.max(newest, isBatch ? chunk.getLong(at + MAX_TIMESTAMP) : -1);
+      producerId = Math.max(producerId, isBatch ? chunk.getLong(at + PRODUCER_ID) : -1);
     }
-    return new Batches(end, epoch, newest);
+    return new Batches(end, epoch, newest, producerId);
   }
 }

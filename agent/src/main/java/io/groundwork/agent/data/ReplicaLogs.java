@@ -79,12 +79,15 @@ public final class ReplicaLogs {
       }
     }
     // The retention has deleted all messages. A replica that never had one is not new.
-    int epoch =
-        matches(partition + "/leader-epoch-checkpoint", EPOCH, node)
-            .mapToInt(each -> Integer.parseInt(each.group(1)))
-            .max()
-            .orElse(-1);
-    return offset == 0 ? LogEnd.NONE : new LogEnd(epoch, offset);
+    return offset == 0 ? LogEnd.NONE : new LogEnd(checkpointEpoch(partition, node), offset);
+  }
+
+  /** Returns the highest leader epoch in a partition's checkpoint; -1 if it has none. */
+  public static int checkpointEpoch(String partition, NodeView node) throws IOException {
+    return matches(partition + "/leader-epoch-checkpoint", EPOCH, node)
+        .mapToInt(each -> Integer.parseInt(each.group(1)))
+        .max()
+        .orElse(-1);
   }
 
   private static boolean isDirectory(String path, NodeView node) throws IOException {

@@ -34,6 +34,7 @@ public sealed interface Answer
         ProcessHealth,
         LogPage,
         DamagedFiles,
+        RecoveryAnswer,
         FormerMembers,
         FormerProcesses,
         ArchiveAnswer,

@@ -20,6 +20,7 @@ public sealed interface NodeQuery<A extends Answer>
         PluginScan,
         LoginQuery,
         RebootQuery,
+        RecoveryQuery,
         ReinstallQuery,
         MigrationQuery,
         MirrorQuery,

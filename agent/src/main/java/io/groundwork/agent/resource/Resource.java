@@ -70,6 +70,7 @@ public sealed interface Resource
         CopiedDataSetAside,
         EtcdDataSetAside,
         FilesSetAside,
+        MetadataReplaced,
         HeldPackages,
         KubeadmUpgrade,
         KubeletUpgrade,

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -121,6 +122,23 @@ class DataGuardTest {
                 .map(text -> text.substring(data.toString().length() + 1).split("[,;]", -1)[0])
                 .orElse(null))
         .isEqualTo(difference);
+  }
+
+  /** The test writes the record just before each start, so the identity is given another age. */
+  @ParameterizedTest
+  @CsvSource({"true, -60, 0", "false, -60, 1", "false, 60, 0"})
+  void aControllerWithoutItsLogStartsOnlyIfItWasJustFormatted(boolean hasLog, int seconds, int exit)
+      throws Exception {
+    String unit = "kafka-controller.service";
+    Files.setLastModifiedTime(
+        Files.createFile(data.resolve("meta.properties")),
+        FileTime.from(Instant.now().plusSeconds(seconds)));
+    Path log = Files.createDirectory(data.resolve("__cluster_metadata-0"));
+    Files.createFile(log.resolve(hasLog ? "00000000000000000000.log" : "quorum-state"));
+
+    assertThat(guard(entry(Kind.MEMBER, unit, fileSystem("nothing")), unit)).isEqualTo(exit);
+    assertThat(Files.readString(root.resolve("errors")))
+        .matches(exit == 0 ? "" : "(?s)data-gone: .*/meta.properties has no metadata log.*");
   }
 
   @ParameterizedTest

@@ -266,7 +266,12 @@ class ResourceRulesTest {
         new FilesSetAside(
             "full.service",
             List.of(new DamagedFiles.Part("/full", "junk-0", DamagedFiles.Content.REPLICA)),
-            "today"));
+            "today"),
+        new MetadataReplaced(
+            "kafka",
+            new FilesSetAside("full.service", List.of(), "today"),
+            List.of(new DamagedFiles.Part("/votes", "log", DamagedFiles.Content.METADATA)),
+            Map.of("/votes/log/epoch", "7")));
   }
 
   static Archive archive(byte[] tarball) {

@@ -40,7 +40,7 @@ final class MetadataRecords {
   }
 
   /** Reads the header of a record: the version of the header, the type, the type's version. */
-  private static int type(ByteBuffer value) {
+  static int type(ByteBuffer value) {
     ByteBufferAccessor header = new ByteBufferAccessor(value);
     int unusedHeaderVersion = header.readUnsignedVarint();
     int type = header.readUnsignedVarint();

@@ -72,6 +72,15 @@ public final class KafkaZnodes {
     }
   }
 
+  /** Returns a text of an object; empty if it has no such field. */
+  static String text(byte[] object, String name) throws IOException {
+    try (JsonParser json = FACTORY.createParser(object)) {
+      json.nextToken();
+      require(json, JsonToken.START_OBJECT);
+      return enter(json, name) ? json.getText() : "";
+    }
+  }
+
   /**
    * Returns min.insync.replicas of a topic, at least 1; 0 if the topic does not set it. Invalid
    * values cause no error, since Kafka does not accept them either: an invalid number counts as 1,

@@ -40,7 +40,7 @@ class MetadataLogEpochsTest {
   }
 
   private static ByteBuffer change(long topic, int number) {
-    return record(5).putInt(number).putLong(7).putLong(topic);
+    return record(5).putInt(number).putLong(7).putLong(topic).put((byte) 0);
   }
 
   private void write(String name, long offset, ByteBuffer... records) throws IOException {

@@ -44,7 +44,7 @@ final class ZkServer implements AutoCloseable {
     System.setProperty("zookeeper.forceSync", "no");
     ZooKeeperServer server =
         new ZooKeeperServer(
-            directory.resolve("snapshots").toFile(), directory.resolve("log").toFile(), 2000) {
+            directory.resolve("log").toFile(), directory.resolve("snapshots").toFile(), 2000) {
           @Override
           public void enqueueRequest(Request request) {
             if (!supportsMultiRead && request.type == ZooDefs.OpCode.multiRead) {

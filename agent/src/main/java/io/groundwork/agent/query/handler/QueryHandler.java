@@ -28,9 +28,11 @@ import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.agent.query.ReinstallQuery;
 import io.groundwork.agent.query.ServiceQuery;
 import io.groundwork.agent.query.SourceQuery;
+import io.groundwork.agent.recovery.RecoveryQueries;
 import io.groundwork.agent.resource.FormerMemberSearch;
 import io.groundwork.agent.resource.TrialInstallation;
 import java.io.IOException;
@@ -39,6 +41,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Answers queries, either in the agent or with the probe. */
 public final class QueryHandler implements AutoCloseable {
@@ -91,6 +94,11 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.ExpiredBytes.class, q -> ExpiredSegments.answer(q, new LiveView()));
     on(NodeQuery.ReplicaEnds.class, q -> ReplicaLogs.answer(q, new LiveView()));
     on(DamagedFiles.Query.class, q -> DamagedFileSearch.answer(q, new LiveView()));
+    Stream.of(
+            RecoveryQuery.Replicas.class,
+            RecoveryQuery.ReadPiece.class,
+            RecoveryQuery.StagePiece.class)
+        .forEach(type -> on(type, q -> new RecoveryQueries(ROOT, new LiveView()).answer(q)));
     on(NodeQuery.TopicIds.class, q -> StoredTopicIds.answer(q, new LiveView()));
     on(NodeQuery.ConfigurationText.class, q -> ConfigurationTextReader.answer(q, new LiveView()));
     on(NodeQuery.SysctlOverrides.class, q -> new SysctlFiles(new LiveView()).answer(q));

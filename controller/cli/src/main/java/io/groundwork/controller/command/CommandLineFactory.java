@@ -23,6 +23,7 @@ import io.groundwork.controller.command.logs.LogsCommand;
 import io.groundwork.controller.command.mirror.FailoverCommand;
 import io.groundwork.controller.command.reboot.RebootCommand;
 import io.groundwork.controller.command.rebuild.RebuildCommand;
+import io.groundwork.controller.command.recover.RecoverCommand;
 import io.groundwork.controller.command.reinstall.ReinstallCommand;
 import io.groundwork.controller.command.remove.RemoveCommand;
 import io.groundwork.controller.command.reset.ResetCommand;
@@ -129,6 +130,7 @@ public final class CommandLineFactory {
     return switch (name) {
       case "install" -> new InstallCommand();
       case "rebuild" -> new RebuildCommand();
+      case "recover" -> new RecoverCommand();
       case "reset" -> new ResetCommand();
       case "plan" -> new PlanCommand();
       case "check" -> new CheckCommand();

@@ -60,6 +60,7 @@ class ReviewPairsTest {
           "remove",
           "failover",
           "rebuild",
+          "recover",
           "reset");
   private static final Set<String> CHANGING_NO_CLUSTER =
       Set.of(
@@ -96,7 +97,8 @@ class ReviewPairsTest {
           ChangingCommand.FAILOVER,
           ChangingCommand.REMOVE_HOST,
           ChangingCommand.REMOVE_DEAD_HOST,
-          ChangingCommand.REBUILD);
+          ChangingCommand.REBUILD,
+          ChangingCommand.RECOVER);
 
   private static final Finding REFUSED =
       new Finding(null, "situation", Level.ERROR, "it is refused", "", "", false);
@@ -344,7 +346,8 @@ class ReviewPairsTest {
             ChangingCommand.REMOVE_CONNECTOR,
             ChangingCommand.REMOVE_MIRROR,
             ChangingCommand.FAILOVER,
-            ChangingCommand.RESTART_CONNECTOR)
+            ChangingCommand.RESTART_CONNECTOR,
+            ChangingCommand.RECOVER)
         .contains(command)) {
       assertThat(hosts.errors()).singleElement().asString().contains("no host has the role kafka");
     } else {

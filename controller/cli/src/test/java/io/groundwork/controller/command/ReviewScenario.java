@@ -7,7 +7,9 @@ import static io.groundwork.controller.engine.RunScenario.service;
 import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
@@ -25,6 +27,8 @@ import io.groundwork.controller.command.reboot.RebootOptions;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
+import io.groundwork.controller.command.recover.RecoverOperation;
+import io.groundwork.controller.command.recover.RecoverOptions;
 import io.groundwork.controller.command.reinstall.Installer;
 import io.groundwork.controller.command.reinstall.NewHostKeys;
 import io.groundwork.controller.command.reinstall.ReinstallOperation;
@@ -100,7 +104,10 @@ final class ReviewScenario {
           query ->
               query instanceof NodeQuery.Connect
                   ? new Answer.Failure("No route to host", false, SystemError.NO_ROUTE)
-                  : own.apply(query);
+                  : query instanceof NodeQuery.Names names
+                          && names.directories().contains(RecoveryFiles.DIRECTORY)
+                      ? new HostAnswer.Listings(Map.of())
+                      : own.apply(query);
       machine.node.onApplied = machine.node.onApplied.andThen(applied::add);
       machines.put(host, machine);
     }
@@ -230,6 +237,16 @@ final class ReviewScenario {
           new RebuildOperation(
               new RebuildOptions(
                   "c", FakeHostKeys.NEW, deletesData ? Set.of("orders") : lost, dryRun, consent),
+              trustedKeys());
+      case RECOVER ->
+          new RecoverOperation(
+              new RecoverOptions(
+                  Set.of(),
+                  deletesData ? Set.of("orders") : lost,
+                  Map.of(),
+                  Set.of(),
+                  dryRun,
+                  consent),
               trustedKeys());
       case RESET ->
           new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent).losing(lost);

@@ -22,7 +22,7 @@ public final class CommandNames {
           new Group(
               "Maintain it",
               List.of("restart", "stop", "start", "rebalance", "reboot", "reinstall")),
-          new Group("Repair it", List.of("rebuild", "failover")),
+          new Group("Repair it", List.of("rebuild", "recover", "failover")),
           new Group("Take it apart", List.of("remove", "reset")),
           new Group(
               "Try Groundwork, and set up your tools",

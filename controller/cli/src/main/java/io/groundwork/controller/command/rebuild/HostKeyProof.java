@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  *     given
  * @param inventory the inventory file, for the suggested command
  */
-record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
+public record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
   private static final String FORM = "SHA256:[A-Za-z0-9+/]{43}";
 
   /**
    * @throws InvalidInputException if the fingerprint is malformed
    */
-  HostKeyProof {
+  public HostKeyProof {
     if (fingerprint != null && !fingerprint.matches(FORM)) {
       throw new InvalidInputException(
           "--host-key " + fingerprint,
@@ -39,7 +39,7 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
   }
 
   /** Returns the reason to refuse the host, or empty if one of its keys is trusted. */
-  Optional<Event.Failed> refusal(Comparison keys) {
+  public Optional<Event.Failed> refusal(Comparison keys) {
     if (fingerprint == null) {
       return keys.trusted() ? Optional.empty() : Optional.of(unproved(keys));
     }
@@ -60,7 +60,7 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
   }
 
   /** Returns the key to add to the known hosts, or empty if it is already there. */
-  Optional<HostKeys.Key> accepted(Comparison keys) {
+  public Optional<HostKeys.Key> accepted(Comparison keys) {
     return keys.trusted() || fingerprint == null ? Optional.empty() : keys.presented(fingerprint);
   }
 
@@ -95,7 +95,8 @@ record HostKeyProof(Host host, @Nullable String fingerprint, Path inventory) {
         + " --host-key FINGERPRINT";
   }
 
-  private static String onConsole() {
+  /** Returns the command that shows the fingerprints on a machine. */
+  public static String onConsole() {
     return "for f in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $f; done";
   }
 

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
@@ -31,6 +32,7 @@ record OtherMembers(RunContext context, PlanContext hosts, String rebuilt) {
       return;
     }
     context.report(ifRefused);
+    context.stopAtError(List.copyOf(new LostQuorums(context, hosts).findings().values()));
     // The quorum may need the host's own member, if that has its data.
     List<AdviceStep> steps =
         new ArrayList<>(

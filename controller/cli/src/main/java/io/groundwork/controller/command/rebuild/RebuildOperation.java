@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -102,17 +103,20 @@ public final class RebuildOperation implements Operation {
     if (fresh.isPresent()) {
       Optional<Event.Failed> together =
           new ReinstalledMajority(context, rest, host, keys).refusal();
-      if (together.isPresent() && !options.dryRun()) {
+      Set<String> absent = new TreeSet<>(rest.unreachable());
+      absent.add(name);
+      PlanContext whole = new PlanContext(all, facts, rest.archives(), absent);
+      List<Event.Finding> lost = List.copyOf(new LostQuorums(context, whole).findings().values());
+      // The command that these refusals name must be able to log in.
+      if ((together.isPresent() || !lost.isEmpty()) && !options.dryRun()) {
         accept(context, host, fresh.get());
       }
       together.ifPresent(context::refuse);
+      context.stopAtError(lost);
       requireNotBlocked(context, rest);
       steps.requireRebuildable(Facts.NONE);
       FormerMembership.requireRecoverable(
           context, name, recoveries(context, all, rest, host), Facts.NONE);
-      Set<String> absent = new TreeSet<>(rest.unreachable());
-      absent.add(name);
-      PlanContext whole = new PlanContext(all, facts, rest.archives(), absent);
       new OtherMembers(context, whole, name).require(recoveries(context, all, rest, host));
       if (options.dryRun()) {
         reportWithoutLogin(context, review, whole);

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.InstalledHosts;
 import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
@@ -76,7 +77,7 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
             + " has no majority without this host and "
             + String.join(", ", reinstalled.stream().map(Host::name).toList())
             + "; once rebuild has accepted all new host keys, install starts them on the data that survived",
-        Advice.of(next),
+        Advice.of(next).or(Premise.DATA_LOST, AdviceStep.run("recover")),
         ExitCodes.FAILED);
   }
 }

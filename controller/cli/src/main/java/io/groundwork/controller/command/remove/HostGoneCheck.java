@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  * @param planContext the plan context of the other hosts
  * @param recoveries how its clusters can recover or remove it
  */
-record HostGoneCheck(
+public record HostGoneCheck(
     RunContext context, Host host, PlanContext planContext, List<MemberRecovery> recoveries) {
 
   /**
@@ -92,7 +92,8 @@ record HostGoneCheck(
         .toList();
   }
 
-  private List<Gate> silent() {
+  /** Returns the gates that pass if no other member gets an answer from the machine. */
+  public List<Gate> silent() {
     String component =
         HostRemoval.clustered(context.runInputs()).stream()
             .filter(host::has)

@@ -7,6 +7,7 @@ import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.console.ClusterPicture;
@@ -78,6 +79,7 @@ public final class StatusOperation implements Operation {
     }
     List<String> components = lines.stream().map(StatusLine::component).distinct().toList();
     lines.sort(Comparator.comparingInt(line -> components.indexOf(line.component())));
+    context.report(List.copyOf(new LostQuorums(context, planContext).findings().values()));
     context.report(new ClusterStatus(lines));
     if (hasTable) {
       context.report(

@@ -19,16 +19,14 @@ class DamagePairsTest {
   /** Most pairs reach the state of another one after their first remedy. */
   private final DamagedCluster.Results results = new DamagedCluster.Results();
 
-  /** The second damage is on node3, whose broker stops last. Two erased voters cost the quorum. */
+  /** The second damage is on node3, whose broker stops last. */
   static Stream<Arguments> pairs() {
     List<Arguments> all = new ArrayList<>();
     for (Mode mode : Mode.values()) {
       for (boolean isStopped : List.of(false, true)) {
         for (Damage first : Damage.values()) {
           for (Damage second : Damage.values()) {
-            if (!first.erasesVoter() || !second.erasesVoter()) {
-              all.add(Arguments.of(mode, isStopped, "node1", first, second));
-            }
+            all.add(Arguments.of(mode, isStopped, "node1", first, second));
             if (first.compareTo(second) > 0) {
               all.add(Arguments.of(mode, isStopped, "node3", first, second));
             }

@@ -7,7 +7,10 @@ import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.command.StopCommand;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.command.recover.RecoverOperation;
+import io.groundwork.controller.command.recover.RecoverOptions;
 import io.groundwork.controller.command.remove.RemoveOperation;
+import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -19,6 +22,7 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.history.RunLogs;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -225,7 +230,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.limit = values(command, "--limit");
     scenario.only = values(command, "--only");
     boolean startsMajority =
-        Set.of("start", "install").contains(command.get(0))
+        Set.of("start", "install", "recover").contains(command.get(0))
             && kafka.quorum.stream()
                     .filter(each -> kafka.voters().contains(each) || isChangeable(each))
                     .count()
@@ -269,6 +274,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     return switch (command.get(0)) {
       case "install" -> new InstallCommand();
       case "start" -> CommandLine.populateCommand(new StartCommand(), "--yes");
+      case "status" -> new StatusOperation(false, new RunLogs(Path.of("/nonexistent")));
       case "stop" -> CommandLine.populateCommand(new StopCommand(), "--yes");
       case "rebuild" ->
           new RebuildOperation(
@@ -277,6 +283,18 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
                   values(command, "--host-key").stream().findFirst().orElse(null),
                   Set.copyOf(values(command, "--lose")),
                   false,
+                  UserConsent.GIVEN),
+              this);
+      case "recover" ->
+          new RecoverOperation(
+              new RecoverOptions(
+                  Set.copyOf(values(command, "--gone")),
+                  Set.copyOf(values(command, "--lose")),
+                  values(command, "--host-key").stream()
+                      .map(each -> each.split("=", 2))
+                      .collect(Collectors.toMap(each -> each[0], each -> each[1])),
+                  Set.of(),
+                  command.contains("--dry-run"),
                   UserConsent.GIVEN),
               this);
       case "remove" -> {

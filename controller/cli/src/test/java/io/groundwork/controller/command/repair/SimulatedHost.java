@@ -41,6 +41,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +66,9 @@ final class SimulatedHost extends FakeSession {
   private final SimulatedKafka kafka;
   private final Set<Resource> applied = new HashSet<>();
   DataRecord record = DataRecord.NONE;
+
+  /** The resources that cannot be applied. */
+  Predicate<Resource> fails = resource -> false;
 
   SimulatedHost(Host host, SimulatedKafka kafka) {
     super(host.name(), new ActionJournal());
@@ -285,7 +289,10 @@ final class SimulatedHost extends FakeSession {
     } else if (resource instanceof KafkaResource) {
       isSame = kafka.stored.contains(stored(resource));
     } else {
-      isSame = !(resource instanceof RecordedData) && applied.contains(resource);
+      isSame =
+          !(resource instanceof RecordedData)
+              && !SimulatedCopies.isMark(resource)
+              && applied.contains(resource);
     }
     return isSame ? Drift.NONE : Drift.of("content", "", "so");
   }
@@ -293,6 +300,10 @@ final class SimulatedHost extends FakeSession {
   @Override
   public void apply(List<Resource> resources, ResourceListener listener) {
     for (int i = 0; i < resources.size(); i++) {
+      if (fails.test(resources.get(i))) {
+        listener.done(i, Drift.NONE, 1, "Input/output error");
+        return;
+      }
       Drift before;
       synchronized (kafka) {
         before = driftOf(resources.get(i));
@@ -310,6 +321,7 @@ final class SimulatedHost extends FakeSession {
 
   private void change(Resource resource) {
     applied.add(resource);
+    SimulatedCopies.change(this, resource);
     if (resource instanceof File file) {
       files.put(file.path(), file.content());
     } else if (resource instanceof Unit unit) {
@@ -329,7 +341,12 @@ final class SimulatedHost extends FakeSession {
               each ->
                   files.put(
                       each + "/meta.properties",
-                      "version=1\ncluster.id=" + storage.clusterId() + "\n" + id));
+                      "version=1\ncluster.id="
+                          + storage.clusterId()
+                          + "\n"
+                          + id.strip()
+                          + "\ndirectory.id="
+                          + SimulatedCopies.directoryId(id.replaceAll("\\D", ""))));
     } else if (resource instanceof RecordedData data) {
       record =
           data.appliedTo(
@@ -366,7 +383,7 @@ final class SimulatedHost extends FakeSession {
           unit.equals(ZooKeeper.UNIT)
               ? "/version-2/log.1"
               : "/__cluster_metadata-0/" + "0".repeat(20) + ".log";
-      if (files.put(disk + log, "") == null) {
+      if (files.putIfAbsent(disk + log, "") == null) {
         kafka.joinEmpty(this);
       }
     }

@@ -125,6 +125,10 @@ final class SimulatedKafka {
     settle();
   }
 
+  void forgetEligible(int broker) {
+    eligible.remove(broker);
+  }
+
   boolean hasTopic() {
     return !replicas.isEmpty();
   }
@@ -213,7 +217,10 @@ final class SimulatedKafka {
   }
 
   synchronized Answer answer(SimulatedHost host, NodeQuery<?> query) {
-    if (query instanceof NodeQuery.Names names) {
+    Answer ofCopy = SimulatedCopies.answer(this, host, query);
+    if (ofCopy != null) {
+      return ofCopy;
+    } else if (query instanceof NodeQuery.Names names) {
       return new HostAnswer.Listings(
           names.directories().stream()
               .distinct()

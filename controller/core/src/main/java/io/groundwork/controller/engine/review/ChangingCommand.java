@@ -22,6 +22,8 @@ public enum ChangingCommand {
   /** In the receiving cluster, and in a source whose writes it denies. */
   FAILOVER,
   REBUILD,
+  /** The repair of the quorum. The rest is reviewed as a {@link #START} and as rebuilds. */
+  RECOVER,
   RESET,
   /** A {@code reset} that hands an adopted cluster back. */
   HAND_BACK;
@@ -37,6 +39,6 @@ public enum ChangingCommand {
 
   /** Checks whether its plan has the members' services, so that a repair must leave some out. */
   boolean mayRepair() {
-    return appliesInventory() || this == START;
+    return appliesInventory() || this == START || this == RECOVER;
   }
 }

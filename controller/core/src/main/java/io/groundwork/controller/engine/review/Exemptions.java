@@ -193,6 +193,14 @@ public final class Exemptions {
               List.of(TAKEOVER_BEGUN, TAKEOVER_FINISHED),
               "it only talks to Kafka, whichever installation runs it"),
           new Exemption(
+              List.of(ChangingCommand.RECOVER),
+              List.of(REMOVAL, TAKEOVERS, ReviewCheck.DEPENDANTS, NEEDED_COMPONENTS, CLOCKS),
+              "as a rebuild, it uninstalls nothing, takes nothing over, and does not accept --only"),
+          new Exemption(
+              List.of(ChangingCommand.RECOVER),
+              List.of(FORMER_MEMBERS, MEMBERS, DATA, FILES, AVAILABILITY),
+              "the quorum is down, and cannot be asked: the voters and the data are compared on the disks, and a member starts with the files that it has"),
+          new Exemption(
               List.of(RESET, HAND_BACK),
               List.of(TAKEOVER_BEGUN, TAKEOVER_FINISHED),
               "it is the way back from a take-over"));

@@ -86,7 +86,7 @@ final class InstalledCheck {
         InstalledHost listed = InstalledHost.listed(context, hosts, host);
         checkName(check, host, installed);
         if (!installed.address().equals(host.address())
-            && (command == REMOVE_DEAD_HOST || command == REBUILD)) {
+            && (command == REMOVE_DEAD_HOST || rebuilds())) {
           findings.add(unlisted.moved(hosts, installed, host));
         }
         for (Component component : components(host)) {
@@ -118,6 +118,10 @@ final class InstalledCheck {
     return context.runInputs().components().values().stream()
         .filter(component -> host.has(component.schema().name()))
         .toList();
+  }
+
+  private boolean rebuilds() {
+    return command == REBUILD || command == ChangingCommand.RECOVER;
   }
 
   private boolean isReset() {
@@ -211,7 +215,7 @@ final class InstalledCheck {
   private boolean isLeftRunning(Host host, String component) {
     Facts facts = hosts.facts(host);
     String unit = component + ".service";
-    boolean isCleaned = command != REBUILD && target.hosts().contains(host.name());
+    boolean isCleaned = !rebuilds() && target.hosts().contains(host.name());
     return (isCleaned || ClusterRecord.of(facts) == null)
         && facts.files().containsKey(ServiceStartRecord.path(unit))
         && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit));
@@ -277,7 +281,7 @@ final class InstalledCheck {
     // With deleted data, the plan of the reset refuses the same.
     if (takeovers != null
         && !target.deletesData()
-        && command != REBUILD
+        && !rebuilds()
         && takeovers.entries().contains(name + ".service")
         && component.requirements(inventory, host).takeovers().isEmpty()) {
       check.error(

@@ -91,7 +91,7 @@ record InstalledDirectories(
           name + " has data in " + overlooked + ", which the inventory lacks",
           "the command would act as if these data did not exist",
           restore(component, own));
-    } else if (command == ChangingCommand.REBUILD) {
+    } else if (command == ChangingCommand.REBUILD || command == ChangingCommand.RECOVER) {
       check.warning(
           name
               + " was installed with "

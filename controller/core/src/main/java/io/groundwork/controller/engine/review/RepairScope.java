@@ -93,6 +93,7 @@ final class RepairScope {
       return true;
     }
     return command != ChangingCommand.REBUILD
+        && command != ChangingCommand.RECOVER
         && (stopped.hasRun() ? !stopped.damage(decisions).isEmpty() : !command.appliesInventory());
   }
 

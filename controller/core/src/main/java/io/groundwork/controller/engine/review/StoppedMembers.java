@@ -19,7 +19,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the members of clusters that do not run, and what keeps each of them from starting. */
@@ -194,6 +197,20 @@ public final class StoppedMembers {
       }
     }
     return steps;
+  }
+
+  /**
+   * Returns the hosts with a stopped member that has lost its data or its system.
+   *
+   * @param ignored components whose members do not count
+   */
+  public Set<String> hostsNeedingRebuild(Set<String> ignored) {
+    return components().stream()
+        .filter(each -> !ignored.contains(each.schema().name()))
+        .flatMap(each -> of(each).stream())
+        .filter(each -> !each.hasRun() || !each.gone().isEmpty())
+        .map(each -> each.member().host())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns what keeps the members on all hosts but one from starting. */

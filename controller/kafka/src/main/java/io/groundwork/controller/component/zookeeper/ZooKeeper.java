@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.service.KeptFiles;
 import io.groundwork.inventory.Host;
@@ -42,6 +43,18 @@ public final class ZooKeeper {
    */
   public static boolean hasRole(Host host) {
     return host.roles().contains(NAME);
+  }
+
+  /** Returns the members; none if the id of one is unknown. */
+  public static List<Member> members(PlanContext planContext) {
+    return Ensemble.of(planContext).map(Ensemble::members).orElse(List.of());
+  }
+
+  /** Asks the members that can be reached. One serves only while there is a leader. */
+  public static boolean hasLeader(PlanContext planContext, NodeQueries nodeQueries) {
+    return Ensemble.of(planContext).stream()
+        .flatMap(ensemble -> ensemble.reachable().stream())
+        .anyMatch(member -> SrvrReply.of(member, nodeQueries).isServing());
   }
 
   /** Checks whether any member listens, according to the facts. */

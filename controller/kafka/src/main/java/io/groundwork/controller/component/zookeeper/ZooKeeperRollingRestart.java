@@ -243,7 +243,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       Facts facts = planContext.facts(member.host());
       List<String> gone = data.gone();
       if (gone.isEmpty()
-          || ServiceStartRecord.of(facts, ZooKeeper.UNIT) == null
+          || (ServiceStartRecord.of(facts, ZooKeeper.UNIT) == null && !needsRecovery())
           || !isNamed(member)) {
         return null;
       }
@@ -256,12 +256,30 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
 
     /** Returns what to do if the data cannot be recovered. */
     private Advice last(Member member) {
+      if (needsRecovery()) {
+        return Advice.when(Premise.DATA_LOST, AdviceStep.run("recover"));
+      }
       return VotingViews.hasNoSpareMember(ensemble.members().size())
           ? Advice.when(
               Premise.CLUSTER_GIVEN_UP,
               AdviceStep.run("reset", "--delete-data", planContext.inventory().cluster()),
               AdviceStep.run("install"))
           : Advice.when(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", member.name()));
+    }
+
+    /** Checks whether some of the listed members have data, but no majority of them. */
+    private boolean needsRecovery() {
+      List<Member> named = ensemble.members().stream().filter(this::isNamed).toList();
+      long bare =
+          named.stream()
+              .filter(each -> !planContext.isUnreachable(each.host()))
+              .filter(each -> !MemberData.awaits(each.host(), planContext.facts(each.host())))
+              .filter(each -> MemberData.of(each.host(), planContext.facts(each.host())).isBare())
+              .count();
+      return named.size() - bare <= named.size() / 2
+          && named.stream()
+              .anyMatch(
+                  each -> MemberData.of(each.host(), planContext.facts(each.host())).remembers());
     }
 
     private boolean isNamed(Member member) {

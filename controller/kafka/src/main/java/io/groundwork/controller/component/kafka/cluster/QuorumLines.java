@@ -77,6 +77,21 @@ public final class QuorumLines {
         .map(host -> Controllers.process(host, planContext.facts(host)).voters())
         .filter(voters -> !voters.isEmpty())
         .findFirst()
+        .orElseGet(() -> ofBrokers(planContext, hosts));
+  }
+
+  /** Only the brokers have the list once the machines of all controllers were reinstalled. */
+  private static List<String> ofBrokers(PlanContext planContext, List<Host> controllers) {
+    if (controllers.stream()
+        .anyMatch(host -> Controllers.process(host, planContext.facts(host)).launch() != null)) {
+      return List.of();
+    }
+    return planContext.hostsWith(Broker.NAME).stream()
+        .map(host -> RunningProcess.ofBroker(planContext.facts(host)))
+        .filter(broker -> broker.stage() == MetadataStage.KRAFT && !controllers.isEmpty())
+        .map(RunningProcess::voters)
+        .filter(voters -> !voters.isEmpty())
+        .findFirst()
         .orElse(List.of());
   }
 

@@ -128,6 +128,14 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   /** A static voter must have the metadata, and its newest copy of them. */
   private List<Finding> staticVotersWithoutData(
       List<String> starting, List<String> restarting, NodeQueries nodeQueries) {
+    List<Controller> empty =
+        controllers.separate().stream()
+            .filter(each -> !StorageFormat.isFormatted(planContext, each))
+            .filter(each -> !each.process().isListening() && !awaitsDisk(each))
+            .toList();
+    if (controllers.all().size() - empty.size() <= controllers.all().size() / 2) {
+      return List.of(metadataLost(empty));
+    }
     return Stream.concat(starting.stream(), restarting.stream())
         .map(controllers::controllerOn)
         .filter(each -> !awaitsDisk(each))
@@ -215,9 +223,9 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
                     ? "start with an empty cluster: groundwork reset --delete-data "
                         + planContext.inventory().cluster()
                         + ", then groundwork install."
-                    : "every broker still has a copy of the metadata: docs/runbooks/runbook-quorum.md"
-                        + " says how to restore it."));
-    return finding.withAdvice(back);
+                    : "run groundwork recover."));
+    return finding.withAdvice(
+        isAllLost ? back : back.or(Premise.DATA_LOST, AdviceStep.run("recover")));
   }
 
   private static Finding dataLost(Controller controller) {

@@ -58,13 +58,14 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
       if (!topics.isEmpty()) {
         findings.add(
             Finding.warning(
-                null,
-                "partitions-offline",
-                "partitions of " + topics.examples(SHOWN) + " have no leader",
-                "their last in-sync replica is on "
-                    + String.join(" or ", hosts())
-                    + ", and other replicas may lack the newest messages",
-                "Bring that broker back. If its data is lost, its rebuild lets a surviving replica lead."));
+                    null,
+                    "partitions-offline",
+                    "partitions of " + topics.examples(SHOWN) + " have no leader",
+                    "their last in-sync replica is on "
+                        + String.join(" or ", hosts())
+                        + ", and other replicas may lack the newest messages",
+                    "Bring that broker back. If its data is lost, groundwork recover lets a surviving replica lead.")
+                .withAdvice(Advice.when(Premise.NO_OTHER_COPY, AdviceStep.run("recover"))));
       }
     } catch (UnreadableException e) {
       findings.add(LiveChecks.noAnswer(null, "the state of the partitions", e.why()));

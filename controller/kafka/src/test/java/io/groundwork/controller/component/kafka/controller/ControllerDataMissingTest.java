@@ -92,7 +92,7 @@ class ControllerDataMissingTest {
                     .isEqualTo(
                         "no data on 2 of 3 controllers (node2, node3), and no controller is"
                             + " active"))
-        .satisfies(e -> assertThat(e.action()).contains("docs/runbooks/runbook-quorum.md"));
+        .satisfies(e -> assertThat(e.action()).contains("run groundwork recover"));
     assertThat(quorum.queries()).as("nothing runs that could answer").isEmpty();
   }
 
@@ -146,7 +146,7 @@ class ControllerDataMissingTest {
     assertThat(starting("node1", "node2", "node3"))
         .singleElement()
         .satisfies(e -> assertThat(e.seen()).startsWith("no data on 3 of 3 controllers"))
-        .satisfies(e -> assertThat(e.action()).contains("docs/runbooks/runbook-quorum.md"));
+        .satisfies(e -> assertThat(e.action()).contains("run groundwork recover"));
   }
 
   @Test

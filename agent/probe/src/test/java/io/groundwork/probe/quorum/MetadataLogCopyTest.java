@@ -1,0 +1,146 @@
+package io.groundwork.probe.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.LogEnd;
+import io.groundwork.agent.query.RecoveryAnswer.KnownPartition;
+import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.SnapshotFooterRecord;
+import org.apache.kafka.common.message.VotersRecord;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.metadata.ProducerIdsRecord;
+import org.apache.kafka.common.metadata.TopicRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads copies of the metadata log whose records Kafka's own classes have written. */
+class MetadataLogCopyTest {
+  private static final Uuid ORDERS = new Uuid(7, 1);
+  private static final String FIRST = "00000000000000000000.log";
+  private static final String SNAPSHOT = "00000000000000000050-0000000004.checkpoint";
+  private static final ApiMessage TOPIC = new TopicRecord().setName("orders").setTopicId(ORDERS);
+  private static final ApiMessage PARTITION =
+      new PartitionRecord()
+          .setPartitionId(0)
+          .setTopicId(ORDERS)
+          .setReplicas(List.of(1, 2, 3))
+          .setIsr(List.of(1, 2, 3))
+          .setLeaderEpoch(7);
+
+  @TempDir Path directory;
+
+  private static PartitionChangeRecord change() {
+    return new PartitionChangeRecord().setPartitionId(0).setTopicId(ORDERS);
+  }
+
+  private static MemoryRecords batch(long offset, int epoch, ApiMessage... messages) {
+    SimpleRecord[] records = new SimpleRecord[messages.length];
+    for (int i = 0; i < messages.length; i++) {
+      ByteBuffer fields = MessageUtil.toByteBufferAccessor(messages[i], (short) 0).buffer();
+      ByteBuffer value = ByteBuffer.allocate(3 + fields.remaining());
+      value.put(new byte[] {1, (byte) messages[i].apiKey(), 0}).put(fields);
+      records[i] = new SimpleRecord(value.array());
+    }
+    return MemoryRecords.withRecords(offset, Compression.NONE, epoch, records);
+  }
+
+  private static MemoryRecords footer() {
+    return MemoryRecords.withSnapshotFooterRecord(
+        9, 0, 4, ByteBuffer.allocate(200), new SnapshotFooterRecord());
+  }
+
+  private static MemoryRecords voters(long offset, Uuid directoryId) {
+    VotersRecord.Voter voter =
+        new VotersRecord.Voter().setVoterId(3000).setVoterDirectoryId(directoryId);
+    return MemoryRecords.withVotersRecord(
+        offset, 0, 4, ByteBuffer.allocate(400), new VotersRecord().setVoters(List.of(voter)));
+  }
+
+  private Path write(String name, MemoryRecords... batches) throws IOException {
+    Path file = Files.createDirectories(directory.resolve("__cluster_metadata-0")).resolve(name);
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      for (MemoryRecords each : batches) {
+        each.writeFullyTo(channel);
+      }
+    }
+    return file;
+  }
+
+  private MetadataCopy read() throws Exception {
+    return MetadataLogCopy.read(directory.toString());
+  }
+
+  @Test
+  void onlyAChangeThatNamesALeaderRaisesTheLeaderEpoch() throws Exception {
+    write(
+        FIRST,
+        batch(0, 1, TOPIC, PARTITION, new ProducerIdsRecord().setNextProducerId(3000)),
+        batch(3, 2, change().setIsr(List.of(2, 3)).setLeader(2), change().setIsr(List.of(2))));
+    Files.writeString(write("quorum-state"), "{\"leaderId\":-1,\"leaderEpoch\":19}");
+
+    MetadataCopy copy = read();
+
+    assertThat(copy.end()).isEqualTo(new LogEnd(2, 5));
+    assertThat(copy.knownEpoch()).isEqualTo(19);
+    assertThat(copy.kafka().nextProducerId()).isEqualTo(3000);
+    assertThat(copy.kafka().partitions())
+        .isEqualTo(Map.of("orders-0", new KnownPartition(ORDERS.toString(), 8, List.of(2))));
+  }
+
+  @Test
+  void theNewestSnapshotAndTheSegmentsFromThereOnAreTheCopy() throws Exception {
+    write(FIRST, batch(0, 1, TOPIC));
+    Path snapshot =
+        write(SNAPSHOT, voters(0, new Uuid(1, 1)), batch(1, 4, TOPIC, PARTITION), footer());
+    Path segment =
+        write(
+            "00000000000000000049.log",
+            batch(49, 4, change().setLeader(1)),
+            voters(50, new Uuid(2, 2)));
+
+    MetadataCopy copy = read();
+
+    assertThat(copy.end()).isEqualTo(new LogEnd(4, 51));
+    assertThat(copy.files()).containsOnlyKeys(snapshot.toString(), segment.toString());
+    assertThat(copy.voters()).isEqualTo(Map.of(3000, new Uuid(2, 2).toString()));
+    assertThat(copy.kafka().partitions().get("orders-0").leaderEpoch()).isEqualTo(7);
+  }
+
+  @Test
+  void aCopyEndsBeforeTheFirstBatchThatFailsItsChecksum() throws Exception {
+    long valid = Files.size(write(FIRST, batch(0, 1, TOPIC)));
+    Path segment = write(FIRST, batch(1, 2, PARTITION), batch(2, 3, change()));
+    write("00000000000000000003.log", batch(3, 3, change()));
+    byte[] bytes = Files.readAllBytes(segment);
+    bytes[(int) valid + 70] ^= 1;
+    Files.write(segment, bytes);
+
+    assertThat(read().end()).isEqualTo(new LogEnd(1, 1));
+    assertThat(read().files()).isEqualTo(Map.of(segment.toString(), valid));
+  }
+
+  @Test
+  void aCopyWithoutItsBeginningOrWithACutSnapshotIsUnusable() throws Exception {
+    assertThat(read().problem()).endsWith("is gone");
+    write("00000000000000000049.log", batch(49, 4, change()));
+    assertThat(read().problem()).endsWith("has no readable records");
+    write(SNAPSHOT, batch(0, 4, TOPIC));
+    assertThat(read().problem()).endsWith(SNAPSHOT + " is damaged");
+  }
+}

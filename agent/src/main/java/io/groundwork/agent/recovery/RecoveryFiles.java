@@ -1,0 +1,17 @@
+package io.groundwork.agent.recovery;
+
+/**
+ * The directory that a host has while a recovery is unfinished. Only the presence of its entries
+ * counts, so it has no format.
+ */
+public final class RecoveryFiles {
+  public static final String DIRECTORY = "/var/lib/groundwork/recovery";
+
+  /** The file that marks a host whose other services have yet to be rebuilt. */
+  public static final String REBUILD = "rebuild";
+
+  /** Has the files that arrive from another host, until they are complete. */
+  public static final String STAGED = DIRECTORY + "/staged";
+
+  private RecoveryFiles() {}
+}

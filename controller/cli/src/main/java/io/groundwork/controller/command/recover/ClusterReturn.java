@@ -1,0 +1,121 @@
+package io.groundwork.controller.command.recover;
+
+import io.groundwork.controller.command.rebuild.RebuildOperation;
+import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.security.KeyRetirement;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.engine.apply.StageControl;
+import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.gate.LiveVerification;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange.OfServices;
+import io.groundwork.controller.engine.review.StoppedMembers;
+import io.groundwork.controller.engine.review.Target;
+import io.groundwork.controller.report.RunAbortedException;
+import io.groundwork.controller.session.HostKeys;
+import io.groundwork.inventory.Host;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Brings the rest of the cluster back once it has a quorum: what start and rebuild do, each with
+ * its own review. Intact brokers start first, because they may have the newest replicas.
+ */
+record ClusterReturn(
+    RunContext context, RecoverOptions options, RecoveryMarks marks, HostKeys keys) {
+
+  /**
+   * @param areLossesShown whether the plan has described the lost partitions already
+   */
+  void run(PlanContext before, boolean areLossesShown) {
+    PlanContext started = startIntact(before);
+    PartitionRepair.find(context, started, options).ifPresent(each -> each.run(areLossesShown));
+    PlanContext hosts = rebuildMarked(started);
+    verify(hosts, true);
+    marks.clear();
+    if (!marks.toRebuild().isEmpty()) {
+      new KeyRetirement(new StageControl(context)).lockOut(hosts);
+    }
+    new LiveCheckRunner(context).reportFailedTasks(hosts);
+  }
+
+  /** Returns the facts afterwards. */
+  private PlanContext startIntact(PlanContext hosts) {
+    StoppedMembers stopped = new StoppedMembers(context, hosts);
+    Set<String> intact = new TreeSet<>(hosts.facts().keySet());
+    intact.removeAll(stopped.hostsNeedingRebuild(Set.of()));
+    if (stopped.starts((component, host) -> intact.contains(host)).isEmpty()) {
+      return hosts;
+    }
+    ChangeReview review =
+        new ChangeReview(context, ChangingCommand.START)
+            .inRound()
+            .actingOn(new Target(intact, context.selectedComponents(), false));
+    OfServices change =
+        review.require(hosts, fit -> OfServices.of(context, fit, (host, service) -> service));
+    review.confirm(UserConsent.GIVEN);
+    new StageRunner(context, new GateRunner(context, change.inventoryPlan().phaseList()))
+        .apply(change.plan());
+    return new Preflight(context).refreshFacts(hosts);
+  }
+
+  /** Rebuilds the marked hosts one after the other, and returns the facts afterwards. */
+  private PlanContext rebuildMarked(PlanContext before) {
+    PlanContext hosts = before;
+    for (String name : marks.toRebuild()) {
+      Host host = Objects.requireNonNull(hosts.inventory().hosts().get(name));
+      ChangeReview review =
+          new ChangeReview(context, ChangingCommand.REBUILD)
+              .inRound()
+              .actingOn(new Target(Set.of(name), context.selectedComponents(), false));
+      RebuildOptions rebuild =
+          new RebuildOptions(
+              name,
+              null,
+              options.acceptedLosses(),
+              options.ignoredDisks(),
+              false,
+              UserConsent.GIVEN);
+      new RebuildOperation(rebuild, keys).runInRound(context, review, hosts, host);
+      marks.markRebuilt(name);
+      hosts = new Preflight(context).refreshFacts(hosts);
+    }
+    return hosts;
+  }
+
+  /**
+   * Checks the gates of all members, and marks the hosts as complete.
+   *
+   * @param writes whether to send test messages, too
+   */
+  void verify(PlanContext reached, boolean writes) {
+    PlanContext hosts = reached.unreachable().isEmpty() ? reached : reached.forRepair(Set.of());
+    Set<String> members =
+        hosts.inventory().hosts().values().stream()
+            .flatMap(host -> SurvivingHosts.memberRoles(context, host))
+            .collect(Collectors.toSet());
+    PhaseList phases =
+        new PhaseList(
+            PhaseList.of(context, hosts, hosts.facts().keySet(), members).phases().stream()
+                .map(Phase::withoutChanges)
+                .toList());
+    GateRunner gates = new GateRunner(context, phases);
+    LiveVerification verification =
+        new LiveVerification(writes ? gates : gates.withShortTimeouts());
+    verification.requireOpen(phases, hosts, context.hostOutcomes());
+    if (writes && !verification.checkWriting(phases).isEmpty()) {
+      throw new RunAbortedException("a gate is closed");
+    }
+    hosts.facts().keySet().forEach(context.hostOutcomes()::markComplete);
+  }
+}

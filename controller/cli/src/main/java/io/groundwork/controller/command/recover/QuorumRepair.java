@@ -1,0 +1,156 @@
+package io.groundwork.controller.command.recover;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.LogEnd;
+import io.groundwork.agent.recovery.RecoveryFiles;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.FilesSetAside;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.recovery.CopyTransfer;
+import io.groundwork.controller.component.kafka.recovery.MetadataQuorum;
+import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
+import io.groundwork.controller.component.kafka.recovery.SurvivingCopy;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.apply.StageRunner;
+import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
+import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.Planner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.RecordFiles;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Gives the voters of a lost quorum the newest copy, and starts them. The copy is chosen and
+ * checked twice: for the plan, and once the members have stopped and nothing can change any more.
+ */
+record QuorumRepair(
+    RunContext context, ChangeReview review, RecoverOptions options, RecoveryMarks marks) {
+  private static final DateTimeFormatter LABEL =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+  /** Returns the phases for the review and the dry run. */
+  List<Phase> preview(PlanContext hosts, List<QuorumSurvey> lost) {
+    List<Phase> all = new ArrayList<>();
+    for (QuorumSurvey survey : lost) {
+      QuorumPhases phases = phases(hosts, survey.quorum().name());
+      all.add(phases.stop());
+      all.addAll(phases.preparation());
+      all.add(phases.replacement(survey, label(hosts)));
+      all.addAll(phases.start());
+    }
+    return all;
+  }
+
+  /** Returns the facts afterwards. */
+  PlanContext run(PlanContext before, String name) {
+    StageRunner stages = new StageRunner(context);
+    QuorumPhases first = phases(before, name);
+    stages.applyIfDrifted(before, List.of(first.stop()));
+    stages.applyIfDrifted(before, first.preparation());
+
+    PlanContext stopped = new Preflight(context).refreshFacts(before);
+    CopyReader reader = new CopyReader(context, stopped);
+    QuorumSurvey read = reader.read(first.quorum());
+    PlanContext hosts = reader.withoutDamagedIds(List.of(read));
+    QuorumPhases phases = phases(hosts, name);
+    QuorumSurvey survey = new QuorumSurvey(phases.quorum(), read.copies());
+    context.stopAtError(
+        new CopyChecks(context, hosts, survey, options)
+            .findings().stream().filter(RunContext::isError).toList());
+
+    Resource staged = new Directory.Reverted(RecoveryFiles.STAGED, true);
+    new RecordFiles(context).apply(List.of(RecoveryMarks.on(phases.names(), staged)));
+    new GateRunner(context).run(List.of(new CopyTransfer(survey)));
+    replace(hosts, survey, phases);
+    requireSameCopy(hosts, survey);
+    return start(forgetFormerDisks(new Preflight(context).refreshFacts(hosts), phases), name);
+  }
+
+  /** The host with the newest copy comes last: until then, it may be the only one that has it. */
+  private void replace(PlanContext hosts, QuorumSurvey survey, QuorumPhases phases) {
+    Phase all = phases.replacement(survey, label(hosts));
+    String source = survey.newest().orElseThrow().holder().name();
+    Map<String, List<Resource>> others = new LinkedHashMap<>(all.resourcesByHost());
+    List<Resource> own = Objects.requireNonNullElse(others.remove(source), List.of());
+    StageRunner stages = new StageRunner(context);
+    stages.applyIfDrifted(hosts, List.of(all.with(others)));
+    stages.applyIfDrifted(hosts, List.of(all.with(Map.of(source, own))));
+    for (SurvivingCopy each : survey.ofVoters()) {
+      if (survey.receivers().contains(each.holder()) && each.copy().knownEpoch() > 0) {
+        FilesSetAside files = survey.replacement(each, label(hosts)).replaced();
+        String directory = each.holder().directories().get(0);
+        context.note(
+            each.holder().name(),
+            each.holder().component(),
+            "its former metadata are kept in %s, or as %s/%s*; delete them when you no longer need them"
+                .formatted(files.folder(directory), directory, files.prefix()));
+      }
+    }
+  }
+
+  private void requireSameCopy(PlanContext hosts, QuorumSurvey before) {
+    LogEnd wanted = before.newest().orElseThrow().end();
+    QuorumSurvey now = new CopyReader(context, hosts).read(before.quorum());
+    for (SurvivingCopy each : now.ofVoters()) {
+      if (!each.end().equals(wanted)) {
+        throw context.refuse(
+            each.holder().name(),
+            "not recovered",
+            "the copy has not arrived whole: " + now.describe(each),
+            "Check the disks of the hosts, then run the command again.");
+      }
+    }
+  }
+
+  /** A directory on a new disk keeps its unit from starting. The host's rebuild records it anew. */
+  private PlanContext forgetFormerDisks(PlanContext hosts, QuorumPhases phases) {
+    MissingData missing = new MissingData(context, hosts);
+    List<GoneDirectory> gone =
+        phases.members().stream()
+            .flatMap(
+                member ->
+                    missing.on(member.host()).stream()
+                        .filter(each -> each.declared().component().equals(member.component())))
+            .toList();
+    if (gone.isEmpty()) {
+      return hosts;
+    }
+    marks.write(List.of(), gone.stream().map(GoneDirectory::host).toList());
+    review.forgetData(gone);
+    return new Preflight(context).refreshFacts(hosts);
+  }
+
+  /** Starts the members that do not run, and returns the facts afterwards. */
+  private PlanContext start(PlanContext hosts, String name) {
+    ClusterPlan plan = new Planner(context).plan(new PhaseList(phases(hosts, name).start()), hosts);
+    new StageRunner(context).apply(plan);
+    return new Preflight(context).refreshFacts(hosts);
+  }
+
+  private QuorumPhases phases(PlanContext hosts, String name) {
+    MetadataQuorum quorum =
+        MetadataQuorum.of(hosts).stream()
+            .filter(each -> each.name().equals(name))
+            .findFirst()
+            .orElseThrow();
+    return new QuorumPhases(context, hosts, quorum, marks.toRebuild());
+  }
+
+  private static String label(PlanContext hosts) {
+    long now = hosts.facts().values().stream().mapToLong(Facts::clockMillis).max().orElseThrow();
+    return LABEL.format(Instant.ofEpochMilli(now));
+  }
+}

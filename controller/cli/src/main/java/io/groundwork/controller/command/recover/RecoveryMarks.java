@@ -1,0 +1,91 @@
+package io.groundwork.controller.command.recover;
+
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.recovery.RecoveryFiles;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.review.RecordFiles;
+import io.groundwork.controller.report.Event;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The marks on the hosts with which the next run finds an interrupted recovery. Once a majority has
+ * the copy, nothing else shows that it is unfinished.
+ *
+ * @param unfinished the hosts that take part in one
+ * @param toRebuild those of them whose rebuild has not ended
+ */
+record RecoveryMarks(RunContext context, Set<String> unfinished, Set<String> toRebuild) {
+  private static final int LIST_MILLIS = 15_000;
+  private static final String REBUILD = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.REBUILD;
+
+  static RecoveryMarks read(RunContext context, PlanContext hosts) {
+    RecoveryMarks marks = new RecoveryMarks(context, new TreeSet<>(), new TreeSet<>());
+    for (String host : hosts.facts().keySet()) {
+      List<String> names =
+          context
+              .sessionPool()
+              .ask(host, new NodeQuery.Names(List.of(RecoveryFiles.DIRECTORY), LIST_MILLIS))
+              .orThrow(why -> RecoverOperation.unreadable(context, host, why))
+              .byDirectory()
+              .get(RecoveryFiles.DIRECTORY);
+      if (names != null) {
+        marks.unfinished.add(host);
+      }
+      if (names != null && names.contains(RecoveryFiles.REBUILD)) {
+        marks.toRebuild.add(host);
+      }
+    }
+    return marks;
+  }
+
+  /** Marks these hosts as part of the recovery, and those to rebuild as such. */
+  void write(Collection<String> hosts, Collection<String> rebuilt) {
+    toRebuild.addAll(rebuilt);
+    unfinished.addAll(hosts);
+    unfinished.addAll(rebuilt);
+    new RecordFiles(context)
+        .apply(
+            List.of(
+                on(
+                    unfinished,
+                    new Directory(RecoveryFiles.DIRECTORY, "root", "root", "0700", false)),
+                on(toRebuild, new File(REBUILD, "", "root", "root", "0600", false))));
+  }
+
+  /** Reports the marked work of a dry run as changes. */
+  void report() {
+    toRebuild.forEach(host -> report(host, "machine"));
+    unfinished.forEach(host -> report(host, "unfinished recovery"));
+  }
+
+  private void report(String host, String what) {
+    context.report(
+        new Event.ResourceDone(
+            host, "", "Recover", what, Event.Outcome.WOULD_CHANGE, List.of(), 0, null));
+  }
+
+  void markRebuilt(String host) {
+    new RecordFiles(context).apply(List.of(Map.of(host, new File.Reverted(REBUILD, ""))));
+  }
+
+  /** Deletes the marks, with whatever is still staged. */
+  void clear() {
+    new RecordFiles(context)
+        .apply(List.of(on(unfinished, new Directory.Reverted(RecoveryFiles.DIRECTORY, true))));
+  }
+
+  static Map<String, Resource> on(Collection<String> hosts, Resource resource) {
+    Map<String, Resource> all = new TreeMap<>();
+    hosts.forEach(host -> all.put(host, resource));
+    return all;
+  }
+}

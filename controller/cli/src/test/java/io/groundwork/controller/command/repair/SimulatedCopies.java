@@ -1,0 +1,130 @@
+package io.groundwork.controller.command.repair;
+
+import io.groundwork.agent.data.DataHold;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.LogEnd;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.RecoveryAnswer;
+import io.groundwork.agent.query.RecoveryAnswer.KafkaState;
+import io.groundwork.agent.query.RecoveryAnswer.KnownPartition;
+import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
+import io.groundwork.agent.query.RecoveryAnswer.StoredReplica;
+import io.groundwork.agent.query.RecoveryQuery;
+import io.groundwork.agent.recovery.RecoveryFiles;
+import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.MetadataReplaced;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of the metadata on simulated hosts. A log file has its epoch and offset, and the
+ * leader epoch that it knows of the one partition.
+ */
+final class SimulatedCopies {
+  static final String PRESENT = "5 100 3";
+  static final String METADATA_LOG = "/__cluster_metadata-0/" + "0".repeat(20) + ".log";
+  private static final int LEADER_EPOCH = 3;
+
+  private SimulatedCopies() {}
+
+  static String directoryId(String nodeId) {
+    return "A".repeat(22 - nodeId.length()) + nodeId;
+  }
+
+  static @Nullable Answer answer(SimulatedKafka kafka, SimulatedHost host, NodeQuery<?> query) {
+    if (query instanceof RecoveryQuery.MetadataLog log) {
+      return copy(kafka, host, log.directory() + METADATA_LOG);
+    } else if (query instanceof RecoveryQuery.ZooKeeperData data) {
+      return copy(kafka, host, data.logDirectory() + "/version-2/log.1");
+    } else if (query instanceof RecoveryQuery.Replicas) {
+      long end = kafka.messages(host.brokerId);
+      var log = new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, "");
+      return new RecoveryAnswer.Replicas(
+          end == 0 ? Map.of() : Map.of("orders-0", new StoredReplica(log, LEADER_EPOCH, -1)));
+    } else if (query instanceof RecoveryQuery.ReadPiece piece) {
+      return new RecoveryAnswer.Piece(content(host, piece.path()).getBytes(StandardCharsets.UTF_8));
+    } else if (query instanceof RecoveryQuery.StagePiece piece) {
+      host.files.put(
+          RecoveryFiles.STAGED + "/" + piece.name(),
+          new String(piece.piece().bytes(), StandardCharsets.UTF_8));
+      return new Answer.Text("staged");
+    }
+    return query instanceof DamagedFiles.Query ? DamagedFiles.NONE : null;
+  }
+
+  /** Returns null without a log. A broker with an identity has the present one unless it is set. */
+  private static @Nullable String content(SimulatedHost host, String path) {
+    boolean isOfBroker =
+        path.startsWith(SimulatedHost.LOGS + "/")
+            && host.list(SimulatedHost.LOGS).contains("meta.properties");
+    String text =
+        isOfBroker
+            ? host.files.getOrDefault(path, "")
+            : host.list(path.substring(0, path.lastIndexOf('/'))).isEmpty()
+                ? null
+                : host.files.get(path);
+    return "".equals(text) ? PRESENT : text;
+  }
+
+  private static MetadataCopy copy(SimulatedKafka kafka, SimulatedHost host, String path) {
+    String text = content(host, path);
+    if (text == null) {
+      return MetadataCopy.unusable(0, path + " is gone");
+    }
+    int[] numbers = Stream.of(text.split(" ")).mapToInt(Integer::parseInt).toArray();
+    Map<Integer, String> voters = new TreeMap<>();
+    if (path.endsWith(METADATA_LOG)) {
+      kafka.quorum.forEach(
+          each -> voters.put(3000 + each.brokerId, directoryId("300" + each.brokerId)));
+    }
+    Map<String, KnownPartition> partitions =
+        numbers[2] < 0
+            ? Map.of()
+            : Map.of("orders-0", new KnownPartition("", numbers[2], kafka.inSync()));
+    return new MetadataCopy(
+        new LogEnd(numbers[0], numbers[1]),
+        numbers[0],
+        Map.of(path, (long) text.length()),
+        voters,
+        new KafkaState("", partitions, 0),
+        null);
+  }
+
+  /** Applies the resources of a recovery, whose effects the other commands do not need. */
+  static void change(SimulatedHost host, Resource resource) {
+    if (resource instanceof MetadataReplaced metadata) {
+      for (DamagedFiles.Part part : metadata.replaced().parts()) {
+        host.erase(part.path());
+        host.files.remove(part.path());
+      }
+      for (DamagedFiles.Part folder : metadata.folders()) {
+        for (String name : host.list(RecoveryFiles.STAGED)) {
+          host.files.put(
+              folder.path() + "/" + name, host.files.remove(RecoveryFiles.STAGED + "/" + name));
+        }
+      }
+      host.files.putAll(metadata.files());
+    } else if (resource instanceof Directory made && made.path().equals(RecoveryFiles.DIRECTORY)) {
+      host.files.put(made.path() + "/.", "");
+    } else if (resource instanceof Directory.Reverted gone && isMark(resource)) {
+      host.erase(gone.path());
+    } else if (resource instanceof File.Reverted gone && isMark(resource)) {
+      host.files.remove(gone.path());
+    } else if (resource instanceof Service service) {
+      host.files.remove(new DataHold(service.unit()).paths().get(0));
+    }
+  }
+
+  /** Marks come and go, so that having applied one before says nothing. */
+  static boolean isMark(Resource resource) {
+    return resource.id().contains(RecoveryFiles.DIRECTORY);
+  }
+}

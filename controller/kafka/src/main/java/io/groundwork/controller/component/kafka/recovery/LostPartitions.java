@@ -1,0 +1,120 @@
+package io.groundwork.controller.component.kafka.recovery;
+
+import io.groundwork.agent.query.Answer.AssignedPartitions;
+import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.controller.component.NodeChanges;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Step;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.broker.SurvivorElection;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaStep;
+import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
+import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
+import io.groundwork.inventory.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The partitions whose in-sync replicas are all lost: each is on a machine that is gone, or absent
+ * from the disks of its stopped broker. A partition that a stopped broker still has waits for it.
+ *
+ * @param brokers those that do not run count as unreachable
+ */
+public record LostPartitions(
+    PlanContext hosts, Brokers brokers, AssignedPartitions state, List<PartitionReplicas> all) {
+
+  public static LostPartitions read(PlanContext hosts, Brokers brokers, NodeQueries nodeQueries)
+      throws UnreadableException {
+    AssignedPartitions state =
+        PartitionAssignments.read(brokers, brokers.unreachable(), nodeQueries);
+    List<PartitionReplicas> lost = new ArrayList<>(state.partitions());
+    lost.removeIf(
+        each ->
+            each.inSync().isEmpty()
+                || !each.inSync().stream().allMatch(brokers.unreachable()::contains));
+    for (int id : brokers.unreachable().ids()) {
+      Host host = brokers.withId(id).host();
+      if (!hosts.isUnreachable(host) && lost.stream().anyMatch(p -> p.inSync().contains(id))) {
+        PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
+        lost.removeIf(each -> each.inSync().contains(id) && there.holds(each));
+      }
+    }
+    return new LostPartitions(hosts, brokers, state, lost);
+  }
+
+  public Set<String> topics() {
+    return topics(all);
+  }
+
+  private static Set<String> topics(List<PartitionReplicas> partitions) {
+    return partitions.stream()
+        .map(PartitionReplicas::topic)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private SurvivorElection election() {
+    return new SurvivorElection(brokers, brokers.unreachable(), state);
+  }
+
+  /** Returns the topics with a partition of which every replica is on a machine that is gone. */
+  public Set<String> topicsWithoutReplica() {
+    return topics(
+        all.stream()
+            .filter(
+                each ->
+                    each.replicas().stream()
+                        .allMatch(
+                            id ->
+                                brokers.unreachable().contains(id)
+                                    && hosts.isUnreachable(brokers.withId(id).host())))
+            .toList());
+  }
+
+  /** Says for each partition what is left of it. */
+  public List<String> describe(NodeQueries nodeQueries) throws UnreadableException {
+    return election().describe(all, nodeQueries);
+  }
+
+  /** Returns the step that lets the newest surviving replica of each of these partitions lead. */
+  public Step electionStep() {
+    return new Election(this);
+  }
+
+  private record Election(LostPartitions accepted) implements KafkaStep {
+    @Override
+    public Brokers brokers() {
+      return accepted.brokers();
+    }
+
+    @Override
+    public String name() {
+      return "newest surviving replicas lead";
+    }
+
+    @Override
+    public Duration timeout() {
+      return Duration.ofMinutes(2);
+    }
+
+    @Override
+    public Verdict run(NodeChanges nodeChanges) {
+      try {
+        LostPartitions now = read(accepted.hosts(), brokers(), nodeChanges);
+        Set<String> topics = accepted.topics();
+        List<PartitionReplicas> left =
+            now.all().stream().filter(each -> topics.contains(each.topic())).toList();
+        return now.election().run(left, Map.of(), nodeChanges);
+      } catch (UnreadableException e) {
+        return new Verdict.NotYet(e.why());
+      }
+    }
+  }
+}

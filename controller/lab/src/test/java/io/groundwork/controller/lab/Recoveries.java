@@ -1,0 +1,99 @@
+package io.groundwork.controller.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.controller.fixture.HostsYaml;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Runs {@code recover} with one inventory, and checks the cluster with Kafka's own clients.
+ *
+ * @param connection the settings of a client that may do everything
+ */
+record Recoveries(Lab lab, Path inventory, Map<String, Object> connection) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  private static final int MESSAGES = 40;
+  private static final int COMMITTED = 25;
+
+  /** Returns the recoveries of one of the lab's own inventories. */
+  static Recoveries of(Lab lab, HostsYaml inventory) {
+    return new Recoveries(
+        lab, inventory.write(), Map.of("bootstrap.servers", String.join(",", lab.brokers())));
+  }
+
+  CommandOutput run(String... command) {
+    CommandOutput output = start(command).await(TIMEOUT);
+    System.out.println(
+        List.of(command) + ": exit " + output.exit() + " after " + output.millis() / 1000 + " s");
+    return output;
+  }
+
+  private RunningCommand start(String... command) {
+    Stream<String> options = Stream.of("-i", inventory.toString(), "--output", "json");
+    return Groundwork.start(Stream.concat(Stream.of(command), options).toArray(String[]::new));
+  }
+
+  /** Kills a recovery as soon as it has changed such a resource, and runs it again. */
+  CommandOutput recoverKilledAt(String resource) throws InterruptedException {
+    RunningCommand first = start("recover", "--yes");
+    first.awaitOutput(RunningCommand.change(resource));
+    first.kill();
+    first.await(TIMEOUT);
+    // An agent holds its lock until it has finished its resource.
+    for (String node : Lab.NODES) {
+      lab.asRoot(
+          node, FaultScenario.waitUntil("! pgrep -f " + FaultScenario.AGENT + " >/dev/null"));
+    }
+    return run("recover", "--yes");
+  }
+
+  /** Stops a service, and deletes all that is in its directory. */
+  void wipe(String service, String directory, String... nodes) {
+    for (String node : nodes) {
+      lab.asRoot(
+          node, "systemctl stop " + service + "; find " + directory + " -mindepth 1 -delete");
+    }
+  }
+
+  /** Creates a topic with messages, of which a group with the same name has read a part. */
+  void fill(String topic) throws Exception {
+    try (TopicClients clients = new TopicClients(connection)) {
+      clients.admin.createTopics(List.of(new NewTopic(topic, 1, (short) 3))).all().get();
+      clients.write(topic, MESSAGES, Duration.ZERO);
+      clients.commit(topic, topic, COMMITTED);
+    }
+  }
+
+  /** Checks that a new producer adds to what {@link #fill} wrote, and that the group resumes. */
+  void assertResumes(String topic) throws Exception {
+    try (TopicClients clients = new TopicClients(connection)) {
+      clients.assertKept(topic, MESSAGES);
+      clients.write(topic, 1, Duration.ZERO);
+      clients.assertKept(topic, MESSAGES + 1);
+      try (KafkaConsumer<String, String> member = clients.join(topic, topic)) {
+        TopicPartition first = new TopicPartition(topic, 0);
+        assertThat(member.committed(Set.of(first)).get(first).offset()).isEqualTo(COMMITTED);
+        // The first poll after the join may have dropped messages already.
+        member.seek(first, COMMITTED);
+        assertThat(member.poll(Duration.ofSeconds(30)))
+            .extracting(ConsumerRecord::offset)
+            .startsWith((long) COMMITTED);
+      }
+    }
+  }
+
+  /** Checks that the hosts match the inventory, and that no recovery is left to finish. */
+  void assertFinished() {
+    run("plan").expectExit(0);
+    run("recover", "--dry-run").expectExit(0);
+  }
+}
