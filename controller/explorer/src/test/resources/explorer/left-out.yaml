@@ -29,7 +29,7 @@ commands:
   The checks run them:
     [verify, status, client]
   They change no host:
-    [check, console, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
+    [check, console, logs, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
   They create labs:
     [lab, demo]
   The suite recovery runs it, after the loss of a majority:

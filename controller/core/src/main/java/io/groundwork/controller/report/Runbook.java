@@ -36,7 +36,10 @@ public enum Runbook {
           "disks: system disk" ->
           DISK;
       case "kafka: away", "kafka: frozen", "kafka: crashed" -> BROKER;
-      case "kafka-controller: one active controller" -> QUORUM;
+      case "kafka-controller: one active controller",
+          "kafka-controller: quorum-lost",
+          "zookeeper: quorum-lost" ->
+          QUORUM;
       case "kafka: not asked" -> line.text().startsWith("kafka-controller ") ? QUORUM : null;
       case "security: certificate", "security: clients-certificate", "security: authority" ->
           CERTIFICATE;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.HostsYaml;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * Runs {@code recover} with one inventory, and checks the cluster with Kafka's own clients.
@@ -79,15 +79,15 @@ record Recoveries(Lab lab, Path inventory, Map<String, Object> connection) {
       clients.assertKept(topic, MESSAGES);
       clients.write(topic, 1, Duration.ZERO);
       clients.assertKept(topic, MESSAGES + 1);
-      try (KafkaConsumer<String, String> member = clients.join(topic, topic)) {
-        TopicPartition first = new TopicPartition(topic, 0);
-        assertThat(member.committed(Set.of(first)).get(first).offset()).isEqualTo(COMMITTED);
-        // The first poll after the join may have dropped messages already.
-        member.seek(first, COMMITTED);
-        assertThat(member.poll(Duration.ofSeconds(30)))
-            .extracting(ConsumerRecord::offset)
-            .startsWith((long) COMMITTED);
-      }
+    }
+    Map<String, Object> settings = new HashMap<>(connection);
+    settings.put("group.id", topic);
+    try (var member =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      member.subscribe(List.of(topic));
+      assertThat(member.poll(Duration.ofMinutes(1)))
+          .extracting(ConsumerRecord::offset)
+          .startsWith((long) COMMITTED);
     }
   }
 

@@ -4,6 +4,8 @@ import io.groundwork.controller.command.rebuild.RebuildOperation;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.security.KeyRetirement;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
@@ -22,6 +24,8 @@ import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,7 +33,7 @@ import java.util.stream.Collectors;
 
 /**
  * Brings the rest of the cluster back once it has a quorum: what start and rebuild do, each with
- * its own review. Intact brokers start first, because they may have the newest replicas.
+ * its own review. Brokers with data come first, because they may have the newest replicas.
  */
 record ClusterReturn(
     RunContext context, RecoverOptions options, RecoveryMarks marks, HostKeys keys) {
@@ -39,8 +43,12 @@ record ClusterReturn(
    */
   void run(PlanContext before, boolean areLossesShown) {
     PlanContext started = startIntact(before);
-    PartitionRepair.find(context, started, options).ifPresent(each -> each.run(areLossesShown));
-    PlanContext hosts = rebuildMarked(started);
+    Map<Boolean, List<String>> byData =
+        marks.toRebuild().stream()
+            .collect(Collectors.partitioningBy(name -> hasReplicas(started, name)));
+    PlanContext hosts = rebuild(started, byData.getOrDefault(true, List.of()));
+    PartitionRepair.find(context, hosts, options).ifPresent(each -> each.run(areLossesShown));
+    hosts = rebuild(hosts, byData.getOrDefault(false, List.of()));
     verify(hosts, true);
     marks.clear();
     if (!marks.toRebuild().isEmpty()) {
@@ -69,10 +77,16 @@ record ClusterReturn(
     return new Preflight(context).refreshFacts(hosts);
   }
 
-  /** Rebuilds the marked hosts one after the other, and returns the facts afterwards. */
-  private PlanContext rebuildMarked(PlanContext before) {
+  private static boolean hasReplicas(PlanContext hosts, String name) {
+    Host host = Objects.requireNonNull(hosts.inventory().hosts().get(name));
+    return host.has(Broker.NAME)
+        && PartitionDirectories.unmarked(host, hosts.facts(host)).isEmpty();
+  }
+
+  /** Rebuilds hosts one after the other, and returns the facts afterwards. */
+  private PlanContext rebuild(PlanContext before, List<String> names) {
     PlanContext hosts = before;
-    for (String name : marks.toRebuild()) {
+    for (String name : names) {
       Host host = Objects.requireNonNull(hosts.inventory().hosts().get(name));
       ChangeReview review =
           new ChangeReview(context, ChangingCommand.REBUILD)

@@ -111,6 +111,7 @@ record PartitionRepair(RunContext context, RecoverOptions options, LostPartition
     if (!isShown || !options.acceptedLosses().containsAll(lost.topics())) {
       requireAccepted();
     }
+    requireAllSurvivors();
     new GateRunner(context).run(List.of(lost.electionStep()));
     context.hostOutcomes().markChanged(lost.brokers().queryHost());
     Set<String> empty = lost.topicsWithoutReplica();
@@ -126,6 +127,25 @@ record PartitionRepair(RunContext context, RecoverOptions options, LostPartition
                   Premise.MACHINE_LOST,
                   HostTask.REPLACE_MACHINE.on(host),
                   AdviceStep.run("rebuild", "--host", host, "--lose", String.join(",", empty)))));
+    }
+  }
+
+  private void requireAllSurvivors() {
+    String host;
+    try {
+      host = lost.stoppedSurvivor(context.sessionPool()).orElse(null);
+    } catch (UnreadableException e) {
+      throw RecoverOperation.unreadable(context, null, e.why());
+    }
+    if (host != null) {
+      context.stopAtError(
+          List.of(
+              Finding.error(
+                  host,
+                  CHECK,
+                  "its broker is stopped, and has a replica of a lost partition",
+                  "that may be the newest, and the election of another would truncate it",
+                  Advice.of(AdviceStep.run("start", "--limit", host), AdviceStep.again()))));
     }
   }
 }

@@ -79,6 +79,7 @@ public final class StatusOperation implements Operation {
     }
     List<String> components = lines.stream().map(StatusLine::component).distinct().toList();
     lines.sort(Comparator.comparingInt(line -> components.indexOf(line.component())));
+    // Only a finding carries its advice as a value.
     context.report(List.copyOf(new LostQuorums(context, planContext).findings().values()));
     context.report(new ClusterStatus(lines));
     if (hasTable) {

@@ -11,6 +11,7 @@ import io.groundwork.controller.fixture.Damage;
 import io.groundwork.controller.report.InvalidInputException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +211,32 @@ class RecoverTest {
     cluster.expect(0, "recover --gone node3 --lose orders");
 
     assertThat(cluster.kafka.inSync()).map(cluster.kafka::messages).containsExactly(newest, newest);
+  }
+
+  @Test
+  void noReplicaIsElectedWhileAStoppedBrokerMayHaveANewerOne() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    List.of("node1", "node2").forEach(each -> cluster.host(each).stop(Broker.UNIT));
+    cluster.damage("node2", Damage.DISK_FULL);
+    cluster.damage("node3", Damage.MACHINE_LOST);
+    cluster.expect(4, "start");
+
+    assertThat(cluster.expect(3, "recover --gone node3 --lose orders").problems())
+        .contains("may be the newest", "start --limit node2");
+    assertThat(cluster.kafka.inSync()).isEmpty();
+  }
+
+  @Test
+  void aReinstalledMachineWithTheNewestReplicaReturnsBeforeTheElection() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    List.of("node1", "node2").forEach(each -> cluster.host(each).stop(Broker.UNIT));
+    Map<String, String> kept = new TreeMap<>(cluster.host("node2").files);
+    kept.keySet().removeIf(path -> !path.startsWith(SimulatedHost.LOGS + "/"));
+    cluster.damage("node3", Damage.REINSTALLED);
+    cluster.damage("node2", Damage.REINSTALLED);
+    cluster.host("node2").files.putAll(kept);
+
+    cluster.repair("recover");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.docs.GoldenFile;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.fixture.Damage;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.TestScreen;
@@ -99,6 +100,15 @@ class TerminalScreensTest {
     cluster.scenario.limit = List.of();
     cluster.scenario.only = List.of();
     assertThat(screen(CommandKind.STATUS, status(), 80)).startsWith("Healthy");
+  }
+
+  @Test
+  void theLossOfMostControllersLeadsToRecoverAndNotToRebuild() {
+    List.of("node1", "node2").forEach(host -> cluster.damage(host, Damage.VOTER_DATA_EMPTIED));
+
+    assertThat(screen(CommandKind.STATUS, status(), 120))
+        .contains("quorum-lost", "groundwork recover")
+        .doesNotContain("rebuild");
   }
 
   private StatusOperation status() {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -76,6 +77,20 @@ public record LostPartitions(
                                 brokers.unreachable().contains(id)
                                     && hosts.isUnreachable(brokers.withId(id).host())))
             .toList());
+  }
+
+  /** Returns a host whose stopped broker has one of these replicas, which may be the newest. */
+  public Optional<String> stoppedSurvivor(NodeQueries nodeQueries) throws UnreadableException {
+    for (int id : brokers.unreachable().ids()) {
+      Host host = brokers.withId(id).host();
+      var assigned = all.stream().filter(each -> each.replicas().contains(id)).toList();
+      if (!hosts.isUnreachable(host)
+          && !assigned.isEmpty()
+          && assigned.stream().anyMatch(PartitionDirectories.query(host, nodeQueries)::holds)) {
+        return Optional.of(host.name());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Says for each partition what is left of it. */
