@@ -15,10 +15,8 @@ import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.DataDiskUsage;
 import io.groundwork.controller.engine.facts.HostDisks;
-import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.engine.plan.PhaseList;
-import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -30,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -162,7 +159,7 @@ public final class StatusReader {
     lines.addAll(HostExecutor.join(verdicts));
     lines.addAll(HostExecutor.join(stopLines));
     lines.addAll(HostExecutor.join(unprotected));
-    lines.addAll(missingData());
+    lines.addAll(MissingDataLines.of(context, planContext));
     lines.addAll(diskLines(HostExecutor.join(disks)));
     lines.addAll(HostExecutor.join(systemDisks));
     lines.addAll(expiries(context, planContext));
@@ -186,26 +183,6 @@ public final class StatusReader {
       lost = new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
     }
     return lost;
-  }
-
-  /** A lost quorum stands for the directories of its members, whose rebuild would be refused. */
-  private List<StatusLine> missingData() {
-    List<StatusLine> lines = new ArrayList<>();
-    BiConsumer<String, Finding> show =
-        (component, found) ->
-            lines.add(
-                new StatusLine(component, found.host(), found.check(), found.level(), found.seen())
-                    .followedBy(found.action()));
-    Map<String, Finding> quorums = new LostQuorums(context, planContext).findings();
-    quorums.forEach(show);
-    MissingData missing = new MissingData(context, planContext);
-    missing
-        .findings(
-            missing.all().stream()
-                .filter(gone -> !quorums.containsKey(gone.declared().component()))
-                .toList())
-        .forEach(gone -> show.accept("disks", gone));
-    return lines;
   }
 
   /** Describes what will stop working at a known time. */
