@@ -1,15 +1,15 @@
 # shellcheck shell=bash
 # The commands on a cluster with 500 partitions and on the same with 5,000, each with an offset of 40 groups in every partition.
-# STEPS names what is measured: look and restart on Kafka 4, migrate on Kafka 3.
+# STEPS names what is measured: look, backup and restart on Kafka 4, migrate on Kafka 3.
 # shellcheck disable=SC2154
 
 partitions() {
   local step steps=() migrates=no
-  for step in ${STEPS:-look restart migrate}; do
+  for step in ${STEPS:-look backup restart migrate}; do
     case $step in
-      look | restart) steps+=("$step") ;;
+      look | backup | restart) steps+=("$step") ;;
       migrate) migrates=yes ;;
-      *) refuse "there is no step '$step'; the steps are: look restart migrate" ;;
+      *) refuse "there is no step '$step'; the steps are: look backup restart migrate" ;;
     esac
   done
   [ ${#steps[@]} -eq 0 ] || at_both_sizes hosts.yaml "${steps[@]}"
@@ -78,6 +78,13 @@ kafka_descriptions() {
     kafka_class org.apache.kafka.tools.consumer.group.ConsumerGroupCommand --describe --all-groups --timeout 300000 '2>&1'
 }
 
+# partitions_backup SIZE: a backup, and status for comparison.
+partitions_backup() {
+  grep -qsF "$1"$'\tstatus\t' "$lab_directory/figures" || measured "$1" status "$runs" status -i "$inventory"
+  GROUNDWORK_BACKUP_PASSPHRASE=bench measured "$1" backup "$runs" backup -i "$inventory" -o "$lab_directory/bench.tar.gpg"
+  grep -q " $((40 * $1)) consumer offsets of 40 groups" "$log" || { echo "bench: the backup lacks offsets" >&2; exit 1; }
+}
+
 partitions_restart() { changed_under_load "$1" 'rolling restart' restart -i "$inventory" --only kafka; }
 
 partitions_migrate() {
@@ -107,7 +114,9 @@ report_partitions() {
     IFS=$'\t' read -r _ _ small small_memory < <(grep -F $'500\t'"$name"$'\t' "$lab_directory/figures")
     row "$name" "$(seconds "$small")${memory:+, $small_memory MB}" "$(seconds "$time")${memory:+, $memory MB}" \
       "$(ratio "$time" "$small")${memory:+, $(ratio "$memory" "$small_memory")}"
-    [ "$name" != status ] || status=$(fraction "$small" "$(figure 500 "Kafka's tools")")\ $(fraction "$time" "$(figure 5000 "Kafka's tools")")
+    [ "$name" != backup ] || row 'backup against status (target: at most 3 with 5,000)' "$(ratio "$small" "$(figure 500 status)")" \
+      "$(ratio "$time" "$(figure 5000 status)")" –
+    [ "$name" != "Kafka's tools" ] || status=$(fraction "$(figure 500 status)" "$small")\ $(fraction "$(figure 5000 status)" "$time")
   done < <(grep ^5000 "$lab_directory/figures")
   [ -z "$status" ] || row "status against Kafka's tools (target: at most 0.2 with 5,000)" "${status% *}" "${status#* }" –
   echo

@@ -9,27 +9,11 @@ reimage() {
   echo "$(address "$1") $(cut -d' ' -f1,2 "$directory/nodes/$1/host_key.pub")" >>"$directory/known_hosts"
 }
 
-# save_etcd FILE
-save_etcd() {
-  on node1 "cd /etc/kubernetes/pki/etcd; $shared/etcdctl --cacert ca.crt --cert peer.crt --key peer.key snapshot save $1"
-}
-
-# restore_etcd FILE NODE MEMBER…
-restore_etcd() {
-  local member cluster=''
-  for member in "${@:3}"; do cluster+=,$member=https://$(address "$member"):2380; done
-  on "$2" "$shared/etcdctl snapshot restore $1 --data-dir /var/lib/etcd --bump-revision 1000000000 --mark-compacted \
-    --name $2 --initial-advertise-peer-urls https://$(address "$2"):2380 --initial-cluster ${cluster#,}"
-}
-
 step_only_plane() {
-  save_etcd "$shared/etcd.db"
-  on node1 "tar -cf $shared/node.tar /etc/kubernetes /var/lib/kubelet/{pki,*.yaml,*.env}"
+  groundwork backup -o "$directory/life.tar.gpg"
   reimage node1
   ends_with 3 node1 install --yes
-  endpoint='' groundwork install --yes --limit node1
-  restore_etcd "$shared/etcd.db" node1 node1
-  on node1 "tar -C / -xf $shared/node.tar; systemctl restart kubelet"
+  groundwork restore "$directory/life.tar.gpg" --etcd --yes
   install_and_plan
   kubectl get deployment witness
 }

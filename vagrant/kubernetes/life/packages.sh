@@ -44,7 +44,6 @@ make_packages() {
   install -d "$packages/keepalived/partial"
   apt-get -qqy install --download-only --no-install-recommends -o Dir::Cache::archives="$packages/keepalived" -o Dir::Cache::pkgcache= \
     -o Dir::State::status="$directory/nodes/node1/root/var/lib/dpkg/status" -o APT::Sandbox::User=root keepalived
-  install -t "$directory/nfs" "$("$here/download" "$1")/etcdctl"
 }
 
 # keep_address NODE: the first host by name whose API server listens has the virtual address.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# An upgrade with three control planes that stops three times, and the restore of its snapshot as in docs/guides/kubernetes-upgrades.md.
+# An upgrade with three control planes that stops three times, and a restore of etcd on all three.
 # shellcheck disable=SC2154
 
 # A budget keeps the pod of the worker, for the ten minutes of a drain.
@@ -13,7 +13,6 @@ step_drain() {
 # The worker dies while it is drained. By its next boot, its copy of the signing key has expired, and it lacks the package lists.
 step_upgrade() {
   local key=/etc/apt/keyrings/groundwork-kubernetes/key.asc
-  kubectl create configmap after-the-snapshot
   { eventually 300 is_cordoned node4 && lab kill node4 && kubectl delete poddisruptionbudget witness; } &
   ends_with 4 node4 install --yes
   wait $!
@@ -28,22 +27,10 @@ step_upgrade() {
 is_cordoned() { kubectl get node "$1" | grep SchedulingDisabled; }
 
 step_restore() {
-  local node
-  on node1 "cp /var/lib/groundwork/etcd-snapshots/before-$to.db $shared/etcd.db"
-  for node in $planes; do on "$node" 'mv /etc/kubernetes/manifests/*.yaml /root'; done
-  for node in $planes; do
-    eventually 180 on "$node" '! pgrep "^(etcd|kube-apiserver)"'
-    on "$node" 'mv /var/lib/etcd /var/lib/etcd.before-restore'
-    # shellcheck disable=SC2086 # one word for each
-    restore_etcd "$shared/etcd.db" "$node" $planes
-  done
-  for node in $planes; do on "$node" 'mv /root/*.yaml /etc/kubernetes/manifests'; done
-  for node in $planes node4; do on "$node" 'systemctl restart kubelet'; done
-  eventually 180 nodes_are node{1,2,3,4}" v$to"
-  kubectl get configmap after-the-snapshot --ignore-not-found | diff - /dev/null
-  kubectl delete poddisruptionbudget witness
-  on node1 "kubeadm upgrade apply v$to --yes"
+  groundwork backup -o "$directory/life.tar.gpg"
+  kubectl create configmap after-the-backup
+  groundwork restore "$directory/life.tar.gpg" --etcd --yes
+  nodes_are node{1,2,3,4}" v$to"
+  kubectl get configmap after-the-backup --ignore-not-found | diff - /dev/null
   install_and_plan
-  kubectl get daemonset -n kube-system kube-proxy -o wide | grep -F "kube-proxy:v$to"
-  kubectl get configmap -n kube-system kubeadm-config -o yaml | grep -F "kubernetesVersion: v$to"
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,21 @@ public final class SecretPrograms {
     return limit.isZero()
         ? Optional.empty()
         : Optional.of(results.computeIfAbsent(new Call(command, directory.normalize()), this::run));
+  }
+
+  /** Returns the files that the programs so far were, or had as their arguments. */
+  public synchronized List<Path> namedFiles() {
+    List<Path> files = new ArrayList<>();
+    for (Call call : results.keySet()) {
+      for (String word : call.command()) {
+        try {
+          files.add(LocalPaths.resolve(word.replaceFirst("^-[\\w-]+=", ""), call.directory()));
+        } catch (InvalidPathException e) {
+          // Most arguments are no paths.
+        }
+      }
+    }
+    return files.stream().filter(Files::isRegularFile).toList();
   }
 
   private Result run(Call call) {

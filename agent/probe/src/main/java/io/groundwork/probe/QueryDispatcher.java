@@ -36,6 +36,7 @@ public final class QueryDispatcher {
     addZooKeeper();
     addLogins();
     new KafkaHandlers(table, admins, sessions).addAll();
+    new BackupHandlers(table, admins).addAll();
     new ConnectHandlers(table, admins).addAll();
   }
 

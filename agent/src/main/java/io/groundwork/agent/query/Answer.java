@@ -29,6 +29,8 @@ public sealed interface Answer
         AccountReview,
         ConsumerGroups,
         MirrorAnswer,
+        BackupAnswer,
+        EtcdAnswer,
         NfsMountStates,
         PortResults,
         ProcessHealth,

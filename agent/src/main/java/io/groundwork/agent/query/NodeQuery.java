@@ -24,6 +24,8 @@ public sealed interface NodeQuery<A extends Answer>
         ReinstallQuery,
         MigrationQuery,
         MirrorQuery,
+        BackupQuery,
+        EtcdQuery,
         QuotaQuery,
         TopicQuery,
         SourceQuery,

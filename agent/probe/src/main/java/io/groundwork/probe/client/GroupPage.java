@@ -138,7 +138,8 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
     return offsets;
   }
 
-  private static <T> Map<String, Map<Integer, Long>> byTopic(
+  /** Sorts offsets by topic and partition, and leaves out those that are not set. */
+  public static <T> Map<String, Map<Integer, Long>> byTopic(
       Map<TopicPartition, T> offsets, ToLongFunction<T> number) {
     Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
     offsets.forEach(

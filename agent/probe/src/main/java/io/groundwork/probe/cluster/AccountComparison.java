@@ -114,6 +114,8 @@ final class AccountComparison {
     rights.forEach(acl -> entries.add(AccountRecord.granted(AclBindings.user(acl), acl)));
     withPassword.forEach(user -> entries.add(AccountRecord.password(user)));
     wanted.subjects().forEach((user, digest) -> entries.add(AccountRecord.subject(user, digest)));
+    entries.addAll(record.claims());
+    entries.addAll(newClaims());
     if (wanted.onlyAdds()) {
       // Only a change that knows all users can tell what is older than a new record.
       entries.remove(AccountRecord.BEGUN);
@@ -124,6 +126,14 @@ final class AccountComparison {
         .forEach(user -> entries.add(AccountRecord.older(user)));
     inUse.forEach(user -> entries.addAll(record.entriesOf(user)));
     return entries;
+  }
+
+  /** Returns the entries for the ACLs of others that an install records or removes. */
+  List<AclBinding> newClaims() {
+    return stored.acls().stream()
+        .filter(acl -> !isRecorded(acl) && (rights.contains(acl) || isRemoved(acl)))
+        .map(AccountRecord::claimed)
+        .toList();
   }
 
   private Stream<AclBinding> surplus() {

@@ -30,6 +30,7 @@ final class AccountRecord {
   private static final String PASSWORD = "password";
   private static final String SUBJECT = "subject-";
   private static final String OLDER = "older";
+  private static final String CLAIMED = "claimed";
   private static final ResourcePattern PLACE =
       new ResourcePattern(ResourceType.TRANSACTIONAL_ID, "groundwork-record", PatternType.LITERAL);
 
@@ -38,6 +39,7 @@ final class AccountRecord {
 
   private final Map<String, Set<AclBinding>> byUser = new HashMap<>();
   private final Set<AclBinding> entries = new HashSet<>();
+  private final Set<AclBinding> claims = new HashSet<>();
 
   /**
    * Finds the record among all ACLs of a cluster.
@@ -48,7 +50,9 @@ final class AccountRecord {
     for (AclBinding each : all.stream().filter(AccountRecord::isEntry).toList()) {
       entries.add(each);
       String[] parts = each.entry().principal().substring(PREFIX.length()).split(":", 2);
-      if (!parts[0].equals(FORMAT)) {
+      if (parts[0].equals(CLAIMED)) {
+        claims.add(each);
+      } else if (!parts[0].equals(FORMAT)) {
         byUser.computeIfAbsent(parts[parts.length - 1], user -> new HashSet<>()).add(each);
       } else if (!each.equals(BEGUN)) {
         throw new UnansweredException(
@@ -85,6 +89,14 @@ final class AccountRecord {
     return entry(OLDER, user);
   }
 
+  /**
+   * Returns the entry that says that Groundwork has recorded or removed an ACL that it has not
+   * created. The entry stays for good, because a backup may hold that ACL as another's.
+   */
+  static AclBinding claimed(AclBinding acl) {
+    return entry(CLAIMED, AclBindings.saved(acl).digest());
+  }
+
   private static AclBinding entry(String kind, String user) {
     return entry(PLACE, AclOperation.DESCRIBE, kind, user);
   }
@@ -102,6 +114,34 @@ final class AccountRecord {
 
   Set<AclBinding> entries() {
     return entries;
+  }
+
+  Set<AclBinding> claims() {
+    return claims;
+  }
+
+  List<String> claimedDigests() {
+    return claims.stream()
+        .map(each -> each.entry().principal().substring((PREFIX + CLAIMED + ":").length()))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the ACLs that the entries of the kind {@code granted} stand for. */
+  List<AclBinding> grantedAcls() {
+    String kind = PREFIX + GRANTED + ":";
+    return entries.stream()
+        .filter(each -> each.entry().principal().startsWith(kind))
+        .map(
+            each ->
+                new AclBinding(
+                    each.pattern(),
+                    new AccessControlEntry(
+                        AclBindings.USER + each.entry().principal().substring(kind.length()),
+                        AclBindings.ANY,
+                        each.entry().operation(),
+                        AclPermissionType.ALLOW)))
+        .toList();
   }
 
   Set<String> users() {

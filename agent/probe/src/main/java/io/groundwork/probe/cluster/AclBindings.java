@@ -1,5 +1,6 @@
 package io.groundwork.probe.cluster;
 
+import io.groundwork.agent.query.BackupAnswer;
 import io.groundwork.agent.query.KafkaRight;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -29,6 +30,32 @@ final class AclBindings {
             ANY,
             AclOperation.valueOf(right.operation()),
             AclPermissionType.ALLOW));
+  }
+
+  static AclBinding of(BackupAnswer.Acl acl) {
+    return new AclBinding(
+        new ResourcePattern(
+            ResourceType.valueOf(acl.resourceType()),
+            acl.name(),
+            PatternType.valueOf(acl.patternType())),
+        new AccessControlEntry(
+            acl.principal(),
+            acl.host(),
+            AclOperation.valueOf(acl.operation()),
+            AclPermissionType.valueOf(acl.permission())));
+  }
+
+  static BackupAnswer.Acl saved(AclBinding acl) {
+    AccessControlEntry entry = acl.entry();
+    ResourcePattern pattern = acl.pattern();
+    return new BackupAnswer.Acl(
+        entry.permissionType().name(),
+        entry.principal(),
+        entry.host(),
+        entry.operation().name(),
+        pattern.resourceType().name(),
+        pattern.patternType().name(),
+        pattern.name());
   }
 
   /** Returns the name of the user; the whole principal if it has another type. */

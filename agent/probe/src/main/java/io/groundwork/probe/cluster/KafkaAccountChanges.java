@@ -138,6 +138,7 @@ public final class KafkaAccountChanges {
     refuseInheritance(comparison.review().inherited());
     AccountRecord record = stored.record();
     Set<AclBinding> entries = comparison.wantedRecord();
+    create(comparison.newClaims());
     create(entries.stream().filter(e -> !record.has(e) && !e.equals(AccountRecord.BEGUN)).toList());
     if (!record.has(AccountRecord.BEGUN) && entries.contains(AccountRecord.BEGUN)) {
       create(List.of(AccountRecord.BEGUN));
@@ -170,6 +171,7 @@ public final class KafkaAccountChanges {
     AccountComparison comparison = compare(wanted, StoredAccounts.read(admin, deadline));
     refuseInheritance(comparison.review().inherited());
     List<AclBinding> acls = comparison.aclsOfReplacedUsers();
+    create(comparison.newClaims());
     delete(acls);
     return new Answer.Text("ACLs removed: " + acls.size());
   }

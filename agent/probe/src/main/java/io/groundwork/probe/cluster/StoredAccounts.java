@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 
@@ -34,13 +35,18 @@ record StoredAccounts(
 
   static StoredAccounts read(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    Map<String, List<ScramCredentialInfo>> passwords = new TreeMap<>();
-    AdminFutures.get(admin.describeUserScramCredentials().all(), "listing users", deadline)
-        .forEach((user, description) -> passwords.put(user, description.credentialInfos()));
-    passwords.remove(PlaceholderUser.NAME);
-    Collection<AclBinding> all =
+    return of(
+        AdminFutures.get(admin.describeUserScramCredentials().all(), "listing users", deadline),
         AdminFutures.get(
-            admin.describeAcls(AclBindingFilter.ANY).values(), "listing ACLs", deadline);
+            admin.describeAcls(AclBindingFilter.ANY).values(), "listing ACLs", deadline));
+  }
+
+  static StoredAccounts of(
+      Map<String, UserScramCredentialsDescription> users, Collection<AclBinding> all)
+      throws UnansweredException {
+    Map<String, List<ScramCredentialInfo>> passwords = new TreeMap<>();
+    users.forEach((user, description) -> passwords.put(user, description.credentialInfos()));
+    passwords.remove(PlaceholderUser.NAME);
     Set<AclBinding> acls = new HashSet<>(WriteBlocks.without(all));
     acls.removeIf(AccountRecord::isEntry);
     return new StoredAccounts(passwords, acls, new AccountRecord(all));

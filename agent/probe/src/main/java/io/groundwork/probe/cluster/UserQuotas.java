@@ -35,7 +35,7 @@ public final class UserQuotas {
     return new Answer.Quotas(quotas);
   }
 
-  private static String text(double value) {
+  static String text(double value) {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
@@ -50,10 +50,18 @@ public final class UserQuotas {
               entity -> new ArrayList<>())
           .add(new ClientQuotaAlteration.Op(quota.kind(), value));
     }
+    alter(operations, admin, deadline);
+    return new Answer.Text("quotas changed: " + quotas.size());
+  }
+
+  static void alter(
+      Map<ClientQuotaEntity, List<ClientQuotaAlteration.Op>> operations,
+      Admin admin,
+      QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
     List<ClientQuotaAlteration> alterations = new ArrayList<>();
     operations.forEach((entity, own) -> alterations.add(new ClientQuotaAlteration(entity, own)));
     Void unused =
         AdminFutures.get(admin.alterClientQuotas(alterations).all(), "changing quotas", deadline);
-    return new Answer.Text("quotas changed: " + quotas.size());
   }
 }

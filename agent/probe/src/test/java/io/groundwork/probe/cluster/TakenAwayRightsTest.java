@@ -80,6 +80,21 @@ class TakenAwayRightsTest {
   }
 
   @Test
+  void theRecordRemembersAnAclOfOthersThatWasListedAndThenTakenAway() throws Exception {
+    cluster.install(keeping(READER));
+    cluster.grant(BY_HAND);
+
+    cluster.install(keeping(READER, BY_HAND));
+    cluster.install(keeping());
+
+    AccountRecord record = new AccountRecord(cluster.all());
+    // The digest is stored in clusters, so it must stay this one.
+    assertThat(record.claimedDigests()).containsExactly("0dba12a934bf16760131f9307ee7c0d5");
+    assertThat(record.users()).isEmpty();
+    assertThat(cluster.review(keeping()).isRecorded()).isTrue();
+  }
+
+  @Test
   void aRightThatWasTakenAwayCanBeGrantedByHand() throws Exception {
     cluster.install(keeping(READER, BY_HAND));
     cluster.install(keeping(READER));

@@ -63,12 +63,17 @@ record ControlPlaneCommands(Path root, CommandRunner commands, String node, Dura
    * so the file is moved from there.
    */
   Answer saveEtcd(String file) throws IOException {
+    return saveEtcd(file, "groundwork-snapshot.db");
+  }
+
+  /** Saves it under another temporary name, so that it can run beside an upgrade. */
+  Answer saveEtcd(String file, String temporaryName) throws IOException {
     String data = StaticPodManifest.read(view(), "etcd").dataDirectory();
     PathStatus database = data.isEmpty() ? null : view().stat(data + "/member/snap/db");
     if (database == null) {
       return new Answer.Failure("etcd's manifest names no directory with a database", true);
     }
-    String written = data + "/groundwork-snapshot.db";
+    String written = data + "/" + temporaryName;
     for (String path : List.of(written, file)) {
       // A full disk would stop etcd, and kubeadm makes a copy of its own.
       if (view().space(path).free() < 3 * database.size()) {

@@ -15,6 +15,7 @@ import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
@@ -121,6 +122,7 @@ public final class QueryHandler implements AutoCloseable {
         q -> new TrialInstallation(ROOT, new SystemCommands()).answer(q));
     on(SourceQuery.ImageSearch.class, q -> new ImageSources(ROOT, new SystemCommands()).answer(q));
     on(DownloadQuery.class, q -> new DownloadQueries(downloader).answer(q));
+    on(EtcdQuery.class, q -> new EtcdQueries(ROOT, new SystemCommands()).answer(q));
     on(KubernetesQuery.class, q -> new KubernetesCommands(ROOT, new SystemCommands()).answer(q));
   }
 

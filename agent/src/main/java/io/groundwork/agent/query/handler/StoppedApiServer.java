@@ -37,6 +37,10 @@ final class StoppedApiServer {
     if (view.stat(Kubectl.ADMIN) == null) {
       return Optional.empty(); // not a control plane
     }
+    if (view.stat(ControlPlaneFiles.PARKED) != null) {
+      return Optional.of(
+          "a restore of etcd was interrupted. Run 'groundwork restore FILE --etcd' again");
+    }
     if (view.stat(MANIFEST) == null) {
       return Optional.of(
           MANIFEST + " is missing, so the kubelet does not start it. Put the file back");

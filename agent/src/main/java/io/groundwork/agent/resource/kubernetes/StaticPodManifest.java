@@ -16,7 +16,7 @@ public record StaticPodManifest(String server, String text) {
   /** The annotation with the time of the last renewal of the certificates. */
   public static final String RENEWAL = "groundwork-certificates";
 
-  private static final List<String> SERVERS =
+  public static final List<String> SERVERS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
   private static final int LONGEST = 1 << 20;
   private static final String ANNOTATIONS = "  annotations:\n";
@@ -60,6 +60,11 @@ public record StaticPodManifest(String server, String text) {
   /** Returns the directory with etcd's data; empty for other servers. */
   public String dataDirectory() {
     return find(DATA);
+  }
+
+  /** Returns the value of an option of the server, such as {@code name}; empty if it has none. */
+  public String option(String name) {
+    return find(Pattern.compile("(?m)^ +- --" + Pattern.quote(name) + "=(\\S+)"));
   }
 
   private String find(Pattern pattern) {

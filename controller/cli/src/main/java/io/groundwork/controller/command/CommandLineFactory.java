@@ -1,6 +1,7 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.controller.command.adopt.AdoptCommand;
+import io.groundwork.controller.command.backup.BackupCommand;
 import io.groundwork.controller.command.console.ConsoleCommand;
 import io.groundwork.controller.command.execution.BuildVersion;
 import io.groundwork.controller.command.execution.CommandExecution;
@@ -27,6 +28,7 @@ import io.groundwork.controller.command.recover.RecoverCommand;
 import io.groundwork.controller.command.reinstall.ReinstallCommand;
 import io.groundwork.controller.command.remove.RemoveCommand;
 import io.groundwork.controller.command.reset.ResetCommand;
+import io.groundwork.controller.command.restore.RestoreCommand;
 import io.groundwork.controller.command.status.StatusCommand;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
@@ -146,6 +148,8 @@ public final class CommandLineFactory {
       case "rebalance" -> new RebalanceCommand();
       case "remove" -> new RemoveCommand();
       case "failover" -> new FailoverCommand();
+      case "backup" -> new BackupCommand();
+      case "restore" -> new RestoreCommand();
       case "validate" -> new ValidateCommand();
       case "manifests" -> new ManifestsCommand();
       case "metrics" -> new MetricsCommand();

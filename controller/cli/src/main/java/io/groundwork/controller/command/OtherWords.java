@@ -49,7 +49,7 @@ final class OtherWords {
     add(
         "To set up a machine again that was lost or reinstalled, run 'groundwork rebuild --host"
             + " NAME'.",
-        List.of("repair", "replace", "restore"));
+        List.of("repair", "replace"));
     add(
         "'groundwork init root@10.0.0.11-13' creates an inventory for these machines.",
         List.of("bootstrap", "generate", "inventory", "new"));

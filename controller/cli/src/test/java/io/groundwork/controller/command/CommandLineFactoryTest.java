@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineFactoryTest {
@@ -65,6 +66,21 @@ class CommandLineFactoryTest {
     assertThat(run("instal")).isEqualTo(5);
     assertThat(errors()).contains("did you mean: install");
     assertThat(output()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup,--output-file",
+    "backup -o a.gpg --only kafka,not supported by backup",
+    "restore a.gpg --etcd --group billing,do not go together",
+    "restore a.gpg --definitions --limit node1,not supported by restore",
+    "restore a.gpg --host-key node1=SHA256:a,goes only with --etcd",
+    "restore a.gpg,no such file",
+    "restore src/test/resources/backup-1/prod.tar.gpg,GROUNDWORK_BACKUP_PASSPHRASE is not set"
+  })
+  void badArgumentsOfBackupAndRestoreAreNamed(String arguments, String why) {
+    assertThat(run(arguments.split(" ", -1))).isEqualTo(5);
+    assertThat(output() + errors()).contains(why);
   }
 
   @Test

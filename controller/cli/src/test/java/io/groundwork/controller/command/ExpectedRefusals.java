@@ -18,30 +18,30 @@ final class ExpectedRefusals {
    */
   private static final String TABLE =
       """
-      .                 install restart start stop reboot rebalance remove_host remove_dead_host remove_topic remove_connector restart_connector remove_mirror failover rebuild reset hand_back reinstall recover
-      MACHINE           R       R       R     R    R      R         R           R                R            R                R                 R             R        R       R     R         R         R
-      CLUSTER           R       R       R     R    R      R         R           R                R            R                R                 R             R        R       R     R         R         R
-      INSTALLED         .       .       .     .    .      .         R           R                .            R                .                 R             .        R       R     R         R         R
-      TAKEOVER_BEGUN    .       R       R     R    R      .         R           R                .            .                .                 .             .        R       .     .         R         R
-      TAKEOVER_FINISHED .       R       R     R    R      .         R           R                .            .                .                 .             .        .       .     .         R         R
-      REINSTALL_PENDING R       R       R     .    R      .         R           .                .            .                .                 .             .        R       .     .         .         R
-      FORMER_MEMBERS    R       R       R     .    R      .         R           R                .            .                .                 .             .        .       .     .         R         .
-      REQUIREMENTS      R       R       R     .    R      .         R           R                .            .                .                 .             .        R       .     .         R         R
-      EDITS             R       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R         R
-      MEMBERS           R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         R         .
-      STAGES            .       .       .     .    .      .         R           R                .            .                .                 .             .        .       .     .         R         R
-      REMOVAL           .       .       .     .    .      .         R           .                .            .                .                 .             .        .       S     S         .         .
-      DEPENDANTS        .       .       .     R    R      .         R           R                .            .                .                 .             .        .       R     R         R         .
-      TAKEOVERS         S       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .
-      DATA              R       R       R     .    R      .         R           R                .            .                .                 .             .        .       .     S         R         .
-      FILES             .       S       S     .    R      .         .           .                .            .                .                 .             .        .       .     .         R         .
-      CHANGES           S       S       S     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .
-      NEEDED_COMPONENTS R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .
-      START             S       S       .     .    R      .         R           R                .            .                .                 .             .        R       .     .         R         .
-      CONDITIONS        S       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R         .
-      AVAILABILITY      R       R       .     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .
-      CLOCKS            .       R       R     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .
-      DELETION          S       S       S     .    R      .         R           R                R            R                .                 R             .        R       R     S         R         R
+      .                 install restart start stop reboot rebalance remove_host remove_dead_host remove_topic remove_connector restart_connector remove_mirror failover rebuild reset hand_back reinstall recover restore restore_etcd
+      MACHINE           R       R       R     R    R      R         R           R                R            R                R                 R             R        R       R     R         R         R       R       R
+      CLUSTER           R       R       R     R    R      R         R           R                R            R                R                 R             R        R       R     R         R         R       R       R
+      INSTALLED         .       .       .     .    .      .         R           R                .            R                .                 R             .        R       R     R         R         R       .       R
+      TAKEOVER_BEGUN    .       R       R     R    R      .         R           R                .            .                .                 .             .        R       .     .         R         R       .       .
+      TAKEOVER_FINISHED .       R       R     R    R      .         R           R                .            .                .                 .             .        .       .     .         R         R       .       .
+      REINSTALL_PENDING R       R       R     .    R      .         R           .                .            .                .                 .             .        R       .     .         .         R       .       .
+      FORMER_MEMBERS    R       R       R     .    R      .         R           R                .            .                .                 .             .        .       .     .         R         .       .       .
+      REQUIREMENTS      R       R       R     .    R      .         R           R                .            .                .                 .             .        R       .     .         R         R       .       .
+      EDITS             R       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R         R       .       .
+      MEMBERS           R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         R         .       .       .
+      STAGES            .       .       .     .    .      .         R           R                .            .                .                 .             .        .       .     .         R         R       .       .
+      REMOVAL           .       .       .     .    .      .         R           .                .            .                .                 .             .        .       S     S         .         .       .       .
+      DEPENDANTS        .       .       .     R    R      .         R           R                .            .                .                 .             .        .       R     R         R         .       .       .
+      TAKEOVERS         S       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .       .       .
+      DATA              R       R       R     .    R      .         R           R                .            .                .                 .             .        .       .     S         R         .       .       .
+      FILES             .       S       S     .    R      .         .           .                .            .                .                 .             .        .       .     .         R         .       .       .
+      CHANGES           S       S       S     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .       .       .
+      NEEDED_COMPONENTS R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .       .       .
+      START             S       S       .     .    R      .         R           R                .            .                .                 .             .        R       .     .         R         .       .       .
+      CONDITIONS        S       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R         .       .       .
+      AVAILABILITY      R       R       .     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .       .       .
+      CLOCKS            .       R       R     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .       .       .
+      DELETION          S       S       S     .    R      .         R           R                R            R                .                 R             .        R       R     S         R         R       .       R
       """;
 
   private static final Map<String, String[]> ROWS =

@@ -59,6 +59,7 @@ class ReviewPairsTest {
           "rebalance",
           "remove",
           "failover",
+          "restore",
           "rebuild",
           "recover",
           "reset");
@@ -77,6 +78,7 @@ class ReviewPairsTest {
           "requests",
           "facts",
           "kubeconfig",
+          "backup",
           "report",
           "history",
           "init",
@@ -93,6 +95,8 @@ class ReviewPairsTest {
       EnumSet.of(
           ChangingCommand.REBOOT,
           ChangingCommand.REINSTALL,
+          ChangingCommand.RESTORE,
+          ChangingCommand.RESTORE_ETCD,
           ChangingCommand.REMOVE_MIRROR,
           ChangingCommand.FAILOVER,
           ChangingCommand.REMOVE_HOST,
@@ -346,10 +350,13 @@ class ReviewPairsTest {
             ChangingCommand.REMOVE_CONNECTOR,
             ChangingCommand.REMOVE_MIRROR,
             ChangingCommand.FAILOVER,
+            ChangingCommand.RESTORE,
             ChangingCommand.RESTART_CONNECTOR,
             ChangingCommand.RECOVER)
         .contains(command)) {
       assertThat(hosts.errors()).singleElement().asString().contains("no host has the role kafka");
+    } else if (command == ChangingCommand.RESTORE_ETCD) {
+      assertThat(hosts.errors()).singleElement().asString().contains("no Kubernetes cluster");
     } else {
       assertThat(hosts.errors()).isEmpty();
       assertThat(hosts.changes()).isNotEmpty();

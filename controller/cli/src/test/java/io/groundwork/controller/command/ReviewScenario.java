@@ -17,6 +17,8 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
+import io.groundwork.controller.command.backup.Backup;
+import io.groundwork.controller.command.backup.BackupFile;
 import io.groundwork.controller.command.connector.RemoveConnectorOperation;
 import io.groundwork.controller.command.connector.RestartConnectorOperation;
 import io.groundwork.controller.command.mirror.FailoverOperation;
@@ -39,6 +41,10 @@ import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.remove.RemoveOperation.RemoveOptions;
 import io.groundwork.controller.command.remove.RemoveTopicOperation;
 import io.groundwork.controller.command.reset.ResetOperation;
+import io.groundwork.controller.command.restore.DefinitionRestore;
+import io.groundwork.controller.command.restore.EtcdRestoreOperation;
+import io.groundwork.controller.command.restore.GivenHostKeys;
+import io.groundwork.controller.command.restore.RestoreOptions;
 import io.groundwork.controller.component.FormerProcessBuilder;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RollingRestartPolicy;
@@ -56,7 +62,10 @@ import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.Secret;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -248,10 +257,23 @@ final class ReviewScenario {
                   dryRun,
                   consent),
               trustedKeys());
+      case RESTORE -> new DefinitionRestore(restoreOptions(consent));
+      case RESTORE_ETCD ->
+          new EtcdRestoreOperation(
+              restoreOptions(consent),
+              new BackupFile(Path.of("backup"), new Secret("")),
+              new GivenHostKeys(Map.of(), trustedKeys()));
       case RESET ->
           new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent).losing(lost);
       case HAND_BACK -> new ResetOperation(!dryRun, null, true, consent);
     };
+  }
+
+  private RestoreOptions restoreOptions(UserConsent consent) {
+    return new RestoreOptions(
+        new Backup("test", Instant.EPOCH, "", Backup.Folder.NONE, null, null, List.of()),
+        dryRun,
+        consent);
   }
 
   static FakeHostKeys trustedKeys() {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds an archive and the digest that it must have. */
-final class ArchiveLocator {
+public final class ArchiveLocator {
   private final Path base;
   private final DownloadCache downloads;
 
@@ -36,8 +36,13 @@ final class ArchiveLocator {
       ExpectedDigest digest = digestOfUrl(spec, downloads, downloads::digestFile);
       return new LocatedArchive(downloads.get(spec.url(), digest), true, digest);
     }
+    return local(spec, localPath(spec, base));
+  }
+
+  /** Returns the file of an archive that is not downloaded. */
+  public static Path localPath(ArchiveSpec spec, Path base) {
     boolean isUrl = spec.location().regionMatches(true, 0, "file:", 0, 5);
-    return local(spec, isUrl ? path(URI.create(spec.url().url())) : path(spec.shown()));
+    return isUrl ? path(URI.create(spec.url().url())) : path(spec.shown(), base);
   }
 
   private LocatedArchive local(ArchiveSpec spec, Path file) {
@@ -109,7 +114,7 @@ final class ArchiveLocator {
         + ".sha512 to the digest on the download page of the release.";
   }
 
-  private Path path(String text) {
+  private static Path path(String text, Path base) {
     try {
       return LocalPaths.resolve(text, base).toAbsolutePath();
     } catch (InvalidPathException e) {

@@ -40,7 +40,7 @@ final class RecordJson {
     }
   }
 
-  private void value(Object value) throws IOException {
+  void value(Object value) throws IOException {
     if (value instanceof Difference difference) {
       json.writeString(difference.what());
     } else if (value instanceof Record record) {

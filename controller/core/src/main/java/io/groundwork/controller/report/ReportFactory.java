@@ -49,6 +49,8 @@ public final class ReportFactory {
     VALIDATE,
     ADOPT,
     KUBECONFIG,
+    /** Writes or lists a backup, or restores its files. */
+    BACKUP,
     REPORT,
     HISTORY;
 
@@ -56,7 +58,17 @@ public final class ReportFactory {
     boolean logged() {
       return switch (this) {
         case INSTALL, RESTART, STOP, START, PLAN, PLAN_OVERVIEW, VERIFY, CHECK -> true;
-        case FACTS, STATUS, WATCH, CONSOLE, LOGS, VALIDATE, ADOPT, KUBECONFIG, REPORT, HISTORY ->
+        case FACTS,
+            STATUS,
+            WATCH,
+            CONSOLE,
+            LOGS,
+            VALIDATE,
+            ADOPT,
+            KUBECONFIG,
+            BACKUP,
+            REPORT,
+            HISTORY ->
             false;
       };
     }
@@ -195,7 +207,7 @@ public final class ReportFactory {
       case VALIDATE -> new ValidateSummary();
       case ADOPT -> new AdoptSummary();
       case HISTORY -> new HistorySummary();
-      case KUBECONFIG, REPORT, CONSOLE -> (runState, summary, style) -> "";
+      case KUBECONFIG, BACKUP, REPORT, CONSOLE -> (runState, summary, style) -> "";
     };
   }
 

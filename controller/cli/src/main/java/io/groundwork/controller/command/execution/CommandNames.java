@@ -23,6 +23,7 @@ public final class CommandNames {
               "Maintain it",
               List.of("restart", "stop", "start", "rebalance", "reboot", "reinstall")),
           new Group("Repair it", List.of("rebuild", "recover", "failover")),
+          new Group("Back it up", List.of("backup", "restore")),
           new Group("Take it apart", List.of("remove", "reset")),
           new Group(
               "Try Groundwork, and set up your tools",

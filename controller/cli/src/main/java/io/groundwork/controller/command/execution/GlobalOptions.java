@@ -25,6 +25,7 @@ import picocli.CommandLine.ScopeType;
       "  reinstall   working machines are to get a new system, and keep their data",
       "  rebuild     a machine has already lost its system or disk, and is to return",
       "  recover     most of the quorum's data, or a last in-sync replica, is lost",
+      "  restore     files, topics, ACLs, offsets or etcd are to return from a backup",
       "  remove      one host is to leave for good, and the cluster goes on",
       "  reset       the cluster is to be uninstalled, or handed back after adopt",
       "",

@@ -177,11 +177,11 @@ class NodeRebuildTest {
   }
 
   @Test
-  void oneOrTwoControlPlanesAreRefusedWithTheManualSteps() {
+  void oneOrTwoControlPlanesAreRefusedWithTheWayThroughABackup() {
     cluster.remove("/hosts/cp3");
-    assertRefused("one of two control planes", "restore the snapshot");
+    assertRefused("one of two control planes", "restore FILE --etcd");
     cluster.remove("/hosts/cp2");
-    assertRefused("no other control plane", "restore the snapshot");
+    assertRefused("no other control plane", "restore FILE --etcd");
     keys.known = FakeHostKeys.NEW;
     assertRefused("no other control plane");
   }

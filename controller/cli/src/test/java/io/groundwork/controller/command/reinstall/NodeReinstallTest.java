@@ -172,6 +172,6 @@ class NodeReinstallTest {
     cluster.remove("/hosts/cp2").remove("/hosts/cp3");
     reinstall(3);
     assertThat(actions()).isEmpty();
-    assertThat(scenario.events.toString()).contains("restore the snapshot");
+    assertThat(scenario.events.toString()).contains("restore FILE --etcd");
   }
 }

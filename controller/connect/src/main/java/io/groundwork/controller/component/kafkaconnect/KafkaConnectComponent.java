@@ -1,8 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect;
 
 import com.google.auto.service.AutoService;
-import io.groundwork.agent.data.DataDirectory;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -18,10 +16,9 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.kafka.KafkaTransitions;
-import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
@@ -29,13 +26,12 @@ import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.InstalledWorker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
-import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValidation;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
-import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.mirrors.CopyStages;
+import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.Mirror;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorAlerts;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorConnectors;
@@ -51,13 +47,12 @@ import io.groundwork.controller.component.metrics.InventoryAlerts.Alert;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.security.UserSettings;
-import io.groundwork.controller.component.shared.service.ProgramDirectory;
-import io.groundwork.controller.component.shared.service.UnitSandbox;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 /** Installs the workers of Kafka Connect, in distributed mode, for the inventory's Kafka. */
 @AutoService(Component.class)
 public final class KafkaConnectComponent
-    implements MemberComponent, KafkaClientComponent, InventoryAlerts {
+    implements MemberComponent, KafkaClientComponent, InventoryAlerts, UsesLocalFiles {
   private static final String NAME = Worker.NAME;
 
   @Override
@@ -126,36 +121,7 @@ public final class KafkaConnectComponent
 
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    ConnectSettings settings = Worker.settings(host);
-    List<String> data = List.of(Worker.DATA);
-    HostRequirements requirements =
-        new HostRequirements()
-            .data(data, DataDirectory.Kind.SCRATCH, Worker.UNIT)
-            .properties(settings.properties())
-            .heap(settings.heap().bytes())
-            .ports(
-                List.of(
-                    RequiredPort.tcp("Kafka Connect's port", settings.port())
-                        .from(inventory.with(NAME))))
-            .evidence(data)
-            .evidence(Worker.evidence())
-            .evidence(ProgramDirectory.evidence(Broker.NAME))
-            .evidence(ProgramDirectory.evidence(NAME))
-            .evidence(
-                Stream.concat(
-                        WantedConnector.listed(inventory).stream().map(WantedConnector::name),
-                        MirrorConnectors.names(inventory))
-                    .map(SecretsFile::evidence)
-                    .toList())
-            .evidence(List.of(Facts.SERVICE_LOCALES))
-            .evidence(UnitSandbox.evidence(Worker.UNIT, data))
-            .probe();
-    // rebuild reads the facts of a host with an inventory that has no other host.
-    if (!inventory.with(Broker.NAME).isEmpty()) {
-      requirements.archive(WorkerRelease.of(inventory, host).archive());
-    }
-    PluginSet.archives(inventory, host).forEach(requirements::archive);
-    return requirements;
+    return WorkerRequirements.of(inventory, host);
   }
 
   @Override
@@ -309,5 +275,19 @@ public final class KafkaConnectComponent
     return List.of(
         new PortResults.Target(
             host.address(), Worker.settings(host).port(), PortResults.Protocol.OTHER));
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    return ListedMirror.all(inventory).stream()
+        .flatMap(each -> each.clientFiles().stream())
+        .toList();
+  }
+
+  @Override
+  public List<Path> otherInventories(Inventory inventory) {
+    return ListedMirror.all(inventory).stream()
+        .flatMap(each -> each.sourceFile().stream())
+        .toList();
   }
 }

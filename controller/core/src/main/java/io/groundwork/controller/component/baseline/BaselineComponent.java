@@ -14,6 +14,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.service.UnlistedMember;
@@ -21,6 +22,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +35,7 @@ import java.util.Set;
  * settings, limits, disks for data. Runs before all components that depend on them.
  */
 @AutoService(Component.class)
-public final class BaselineComponent implements Component {
+public final class BaselineComponent implements UsesLocalFiles {
 
   @Override
   public ComponentSchema schema() {
@@ -196,5 +198,13 @@ public final class BaselineComponent implements Component {
                 : "no firewall filters incoming connections");
       }
     }
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    return inventory.with(Baseline.NAME).stream()
+        .flatMap(host -> Baseline.settings(host).repositories().stream())
+        .flatMap(repository -> repository.keyFile(inventory.file()).stream())
+        .toList();
   }
 }

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  */
 @AutoService(Component.class)
 public final class HostsComponent implements Component, RebootHooks {
-  private static final String NAME = "hosts";
+  public static final String NAME = "hosts";
 
   private static final Set<String> FIXED_CHECKS = Set.of("own-name", "peer-names");
   private static final Function<Inventory, Set<String>> WITHOUT_IP = HostsComponent::withoutIp;

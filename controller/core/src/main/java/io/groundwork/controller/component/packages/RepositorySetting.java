@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,13 @@ public record RepositorySetting(
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read key " + key + " of repository " + name, e);
     }
+  }
+
+  /** Returns the file with the key, if that is on the operator's machine. */
+  public Optional<Path> keyFile(Path inventory) {
+    return Optional.ofNullable(key)
+        .filter(each -> !Repository.isKeyUrl(each))
+        .map(each -> path(each, inventory));
   }
 
   static Path path(String key, Path inventory) {

@@ -11,10 +11,13 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Selects the plays for each host of an inventory. */
 record HostPlaybooks(Inventory inventory, PlaybookFiles files) {
@@ -72,6 +75,19 @@ record HostPlaybooks(Inventory inventory, PlaybookFiles files) {
     return entries.isEmpty()
         ? List.of()
         : new HostResources(inventory, host, files, noArchives, problem -> {}).paths(entries);
+  }
+
+  /** Returns a host's playbooks, and the texts and templates that its entries name. */
+  List<Path> localFiles(Host host) {
+    List<Path> all = new ArrayList<>(playbooks(host));
+    for (PlayEntry entry : entries(host)) {
+      Stream.<UserPlaybook.TextSource>of(entry.content().file(), entry.content().unit())
+          .filter(Objects::nonNull)
+          .flatMap(text -> Stream.of(text.source(), text.template()))
+          .filter(Objects::nonNull)
+          .forEach(name -> all.add(HostResources.local(entry, name)));
+    }
+    return all;
   }
 
   private List<PlayEntry> entries(Host host) {

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.baseline.PackageSupply;
 import io.groundwork.controller.component.playbook.PlaybookFiles.ParsedPlay;
 import io.groundwork.controller.component.playbook.PlaybookFiles.PlayEntry;
@@ -26,6 +27,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem.Severity;
 import io.groundwork.inventory.Problems;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
  * so that plan, verify and reset include them.
  */
 @AutoService(Component.class)
-public final class PlaybookComponent implements Component {
+public final class PlaybookComponent implements UsesLocalFiles {
   private static final String NAME = PlaybookSettings.COMPONENT;
 
   /** No line begins with a line break, so no secret of a file leaves the host. */
@@ -79,6 +81,14 @@ public final class PlaybookComponent implements Component {
       }
     }
     return requirements;
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    HostPlaybooks playbooks = new HostPlaybooks(inventory, files);
+    return inventory.with(NAME).stream()
+        .flatMap(host -> playbooks.localFiles(host).stream())
+        .toList();
   }
 
   static boolean isUrl(String source) {

@@ -24,6 +24,9 @@ public enum ChangingCommand {
   REBUILD,
   /** The repair of the quorum. The rest is reviewed as a {@link #START} and as rebuilds. */
   RECOVER,
+  /** {@code restore --definitions} and {@code --group}. */
+  RESTORE,
+  RESTORE_ETCD,
   RESET,
   /** A {@code reset} that hands an adopted cluster back. */
   HAND_BACK;

@@ -14,6 +14,8 @@ import static io.groundwork.controller.engine.review.ChangingCommand.REMOVE_TOPI
 import static io.groundwork.controller.engine.review.ChangingCommand.RESET;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESTART;
 import static io.groundwork.controller.engine.review.ChangingCommand.RESTART_CONNECTOR;
+import static io.groundwork.controller.engine.review.ChangingCommand.RESTORE;
+import static io.groundwork.controller.engine.review.ChangingCommand.RESTORE_ETCD;
 import static io.groundwork.controller.engine.review.ChangingCommand.START;
 import static io.groundwork.controller.engine.review.ChangingCommand.STOP;
 import static io.groundwork.controller.engine.review.ReviewCheck.AVAILABILITY;
@@ -200,6 +202,33 @@ public final class Exemptions {
               List.of(ChangingCommand.RECOVER),
               List.of(FORMER_MEMBERS, MEMBERS, DATA, FILES, AVAILABILITY),
               "the quorum is down, and cannot be asked: the voters and the data are compared on the disks, and a member starts with the files that it has"),
+          new Exemption(
+              List.of(RESTORE),
+              List.of(ReviewCheck.INSTALLED, DELETION),
+              "it changes no host, and deletes nothing in Kafka"),
+          new Exemption(
+              List.of(RESTORE, RESTORE_ETCD),
+              List.of(
+                  TAKEOVER_BEGUN,
+                  TAKEOVER_FINISHED,
+                  ReviewCheck.REINSTALL_PENDING,
+                  FORMER_MEMBERS,
+                  REQUIREMENTS,
+                  EDITS,
+                  MEMBERS,
+                  STAGES,
+                  REMOVAL,
+                  ReviewCheck.DEPENDANTS,
+                  TAKEOVERS,
+                  DATA,
+                  FILES,
+                  CHANGES,
+                  NEEDED_COMPONENTS,
+                  ReviewCheck.START,
+                  CONDITIONS,
+                  AVAILABILITY,
+                  CLOCKS),
+              "it applies a backup and no edit, to a cluster that may have lost its data, and compares that backup with the cluster"),
           new Exemption(
               List.of(RESET, HAND_BACK),
               List.of(TAKEOVER_BEGUN, TAKEOVER_FINISHED),

@@ -33,7 +33,11 @@ import java.util.stream.Stream;
  */
 final class UnlistedHosts {
   private static final Set<ChangingCommand> FOR_OUTAGES =
-      EnumSet.of(ChangingCommand.RESET, ChangingCommand.REBUILD, ChangingCommand.REMOVE_DEAD_HOST);
+      EnumSet.of(
+          ChangingCommand.RESET,
+          ChangingCommand.REBUILD,
+          ChangingCommand.REMOVE_DEAD_HOST,
+          ChangingCommand.RESTORE_ETCD);
   private static final String NAMES = HostsFile.PATH + "#";
   private static final int SSH_PORT = 22;
   private static final int CONNECT_MILLIS = 1500;

@@ -1,10 +1,8 @@
 package io.groundwork.controller.report.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.JsonTree;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.RunLogWriter;
 import java.io.BufferedReader;
@@ -19,7 +17,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -228,64 +225,5 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
       last = at != null && at.isAfter(last) ? at : last;
     }
     return last.toEpochMilli() - began().toEpochMilli();
-  }
-
-  /**
-   * Parses JSON to maps, lists, strings, numbers and booleans. The parser limits nesting depth and
-   * the length of strings and numbers.
-   */
-  private static final class JsonTree {
-    private static final JsonFactory FACTORY = new JsonFactory();
-
-    private JsonTree() {}
-
-    /**
-     * Parses a text that contains exactly one value.
-     *
-     * @throws IOException if the text is not JSON, is truncated, or contains more than one value
-     */
-    static @Nullable Object object(String text) throws IOException {
-      try (JsonParser parser = FACTORY.createParser(text)) {
-        Object value = value(parser, parser.nextToken());
-        if (parser.nextToken() != null) {
-          throw new IOException("unexpected content after the first value");
-        }
-        return value;
-      }
-    }
-
-    private static @Nullable Object value(JsonParser parser, @Nullable JsonToken token)
-        throws IOException {
-      if (token == null) {
-        throw new IOException("no value");
-      }
-      return switch (token) {
-        case START_OBJECT -> map(parser);
-        case START_ARRAY -> list(parser);
-        case VALUE_STRING -> parser.getText();
-        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
-        case VALUE_TRUE -> true;
-        case VALUE_FALSE -> false;
-        default -> null;
-      };
-    }
-
-    private static Map<String, @Nullable Object> map(JsonParser parser) throws IOException {
-      Map<String, @Nullable Object> map = new LinkedHashMap<>();
-      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-        map.put(name, value(parser, parser.nextToken()));
-      }
-      return map;
-    }
-
-    private static List<@Nullable Object> list(JsonParser parser) throws IOException {
-      List<@Nullable Object> list = new ArrayList<>();
-      for (JsonToken next = parser.nextToken();
-          next != JsonToken.END_ARRAY;
-          next = parser.nextToken()) {
-        list.add(value(parser, next));
-      }
-      return list;
-    }
   }
 }

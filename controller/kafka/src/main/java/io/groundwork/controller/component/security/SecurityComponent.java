@@ -13,6 +13,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.setting.PortConflict;
@@ -23,11 +24,15 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Secret;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * the settings and the authority; the services use them.
  */
 @AutoService(Component.class)
-public final class SecurityComponent implements Component, RecordKeeper {
+public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   private static final String NAME = SecuritySettings.NAME;
   private static final String BROKER = EncryptedServices.BROKER;
   private static final String CONTROLLER = "kafka-controller";
@@ -182,6 +187,25 @@ public final class SecurityComponent implements Component, RecordKeeper {
                   AuthorityCheck.of(planContext, findings)
                       .checkRunning(host, new HostIdentity(service)));
     }
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    Path base = inventory.file().toAbsolutePath().resolveSibling("");
+    List<Path> files = new ArrayList<>();
+    for (Host host : inventory.with(NAME)) {
+      SecuritySettings settings = host.settings(NAME, SecuritySettings.class);
+      files.add(AuthorityFolder.of(inventory).path());
+      Stream.of(
+              Optional.ofNullable(settings.certificates()),
+              Optional.ofNullable(settings.oauth()).map(OAuthSettings::authority),
+              Optional.ofNullable(settings.kerberos())
+                  .filter(kerberos -> host.has(EncryptedServices.BROKER))
+                  .map(kerberos -> kerberos.keytab().replace("{host}", host.name())))
+          .flatMap(Optional::stream)
+          .forEach(name -> files.add(LocalPaths.resolve(name, base)));
+    }
+    return files;
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class NfsHosts {
     return serves(host) ? host.settings(NAME, NfsSettings.class).exports() : List.of();
   }
 
-  static List<Host> servers(Inventory inventory) {
+  public static List<Host> servers(Inventory inventory) {
     return inventory.once(SERVERS);
   }
 

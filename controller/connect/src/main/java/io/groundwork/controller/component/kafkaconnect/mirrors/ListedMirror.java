@@ -15,7 +15,9 @@ import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.read.InventoryLoader;
 import io.groundwork.inventory.read.InventoryLoader.LoadResult;
 import io.groundwork.inventory.read.SecretSource;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,23 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
   Path path(String text) {
     return LocalPaths.resolve(text, inventory.file().toAbsolutePath().resolveSibling(""))
         .normalize();
+  }
+
+  /** Returns the file or folder with the inventory of the source. */
+  public Optional<Path> sourceFile() {
+    return Optional.ofNullable(settings.from().inventory()).map(this::path);
+  }
+
+  /** Returns the properties file of its client, with the stores that this names. */
+  public List<Path> clientFiles() {
+    List<Path> files = new ArrayList<>();
+    try {
+      var unused = SourceLogin.ofClientFile(this, files::add);
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          place(), String.valueOf(e.getMessage()), "Correct its client file.");
+    }
+    return files;
   }
 
   /** Reads the inventory of the source once. Of its stored secrets, only the user's are fetched. */

@@ -18,6 +18,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,19 +84,29 @@ final class SourceLogin {
 
   /** Paths in the file are relative to its directory. */
   static Map<String, String> ofClientFile(ListedMirror mirror) throws IOException {
+    return ofClientFile(mirror, file -> {});
+  }
+
+  /**
+   * @param opened gets each file that is read
+   */
+  static Map<String, String> ofClientFile(ListedMirror mirror, Consumer<Path> opened)
+      throws IOException {
     String client = mirror.settings().from().client();
     if (client == null) {
       return Map.of();
     }
     Path file = mirror.path(client);
     try {
-      return ClientFileLogin.of(read(file), path -> read(file.resolveSibling(path)));
+      return ClientFileLogin.of(
+          read(file, opened), path -> read(file.resolveSibling(path), opened));
     } catch (InvalidPathException e) {
       throw new IOException(file + " names no valid path: " + e.getReason(), e);
     }
   }
 
-  private static byte[] read(Path file) throws IOException {
+  private static byte[] read(Path file, Consumer<Path> opened) throws IOException {
+    opened.accept(file);
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IOException(file + " is missing, or is no readable file");
     }

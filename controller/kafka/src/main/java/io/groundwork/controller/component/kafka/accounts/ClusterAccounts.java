@@ -140,6 +140,21 @@ public final class ClusterAccounts {
     return "SSL://" + IpAddresses.endpoint(host().address(), settings.scramPort());
   }
 
+  /** Returns the rights that the inventory gives all users and services, by their principals. */
+  public static Map<String, List<KafkaRight>> rights(Inventory inventory) {
+    Map<String, List<KafkaRight>> rights = new TreeMap<>();
+    inventory.with(SecuritySettings.NAME).stream()
+        .limit(1)
+        .map(host -> host.settings(SecuritySettings.NAME, SecuritySettings.class).users())
+        .flatMap(users -> ServiceAccounts.with(users, inventory).entrySet().stream())
+        .forEach(
+            user -> {
+              String principal = user.getValue().principal(user.getKey());
+              rights.put(principal, rights(principal, user.getValue()));
+            });
+    return rights;
+  }
+
   /** Returns the rights that the inventory gives a user. */
   public static List<KafkaRight> rights(String name, UserSettings user) {
     List<KafkaRight> rights = new ArrayList<>();

@@ -52,7 +52,8 @@ public final class ClusterQuotas {
         : Optional.of(new Phase(Broker.NAME, title, resources));
   }
 
-  private static List<Quota> quotas(Brokers brokers) {
+  /** Returns the limits of the inventory, also those that it removes. */
+  public static List<Quota> quotas(Brokers brokers) {
     Host host = brokers.brokerOn(brokers.queryHost()).host();
     if (!host.has(SecuritySettings.NAME)) {
       return List.of();

@@ -35,11 +35,10 @@ public final class TopicValidation {
   private final Inventory inventory;
   private final SettingProblems problems;
   private final List<Host> brokers;
+  private static final PropertyDefinitions DEFINITIONS =
+      PropertyDefinitions.read(TopicValidation.class);
   private static final PropertyValidation PROPERTIES =
-      new PropertyValidation(
-          "A topic of Kafka",
-          PropertyDefinitions.read(TopicValidation.class),
-          UnaryOperator.identity());
+      new PropertyValidation("A topic of Kafka", DEFINITIONS, UnaryOperator.identity());
 
   private TopicValidation(Inventory inventory, SettingProblems problems) {
     this.inventory = inventory;
@@ -72,6 +71,11 @@ public final class TopicValidation {
   public static boolean accepts(String name, String value, Version version) {
     return !TopicWords.KEYS.containsKey(name)
         && PROPERTIES.checkFound(name, value, version) == null;
+  }
+
+  /** Checks whether earlier releases had a setting of a topic that this one lacks. */
+  public static boolean isDropped(String name, Version version) {
+    return DEFINITIONS.has(name, Version.parse("3.0.0")) && !DEFINITIONS.has(name, version);
   }
 
   /** Returns what a release has against a setting of a topic; null if nothing. */

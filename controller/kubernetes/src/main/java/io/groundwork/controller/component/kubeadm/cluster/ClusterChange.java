@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** A step that consists of one request to a control plane. */
 record ClusterChange(
-    String name, Duration timeout, String controlPlane, KubernetesQuery<Answer.Text> query)
+    String name, Duration timeout, String controlPlane, NodeQuery<Answer.Text> query)
     implements Step {
   @Override
   public String component() {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Checks whether the machines can become the cluster of the inventory, or are its nodes already.
  */
 public final class ClusterPreflight {
-  private static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
+  static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
   public static final String BRIDGE_PLUGIN = "/opt/cni/bin/bridge";
   public static final String ROUTES = "/proc/net/route";
 
@@ -72,7 +72,7 @@ public final class ClusterPreflight {
     return node.isMember() && !(first.isMember() && authority(first).equals(authority(node)));
   }
 
-  private static String authority(KubeNode node) {
+  static String authority(KubeNode node) {
     FileFact file = node.facts().files().get(AUTHORITY);
     return file == null ? "" : file.content().strip();
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.Directory;
@@ -45,7 +46,7 @@ import java.util.stream.Collectors;
 public final class ClusterUpgrade {
   /** Only root can enter it, because a snapshot has the cluster's Secrets. */
   public static final Directory SNAPSHOTS =
-      new Directory("/var/lib/groundwork/etcd-snapshots", "root", "root", "0700", true);
+      new Directory(EtcdQuery.SNAPSHOTS, "root", "root", "0700", true);
 
   private static final int SNAPSHOT_MILLIS = 600_000;
   private static final List<Name> PROGRAMS = List.of(Name.KUBEADM, Name.KUBELET, Name.KUBECTL);

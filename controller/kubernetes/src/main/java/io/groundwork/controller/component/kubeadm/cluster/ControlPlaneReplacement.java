@@ -68,8 +68,8 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
               others.isEmpty()
                   ? "no other control plane has the data of the Kubernetes cluster"
                   : "it is one of two control planes, and etcd has no quorum without it",
-              "Nothing was changed. While it runs, save a snapshot of etcd and /etc/kubernetes/pki. On the new system,"
-                  + " put that directory back, restore the snapshot into /var/lib/etcd, and run kubeadm init."
+              "Nothing was changed. While it runs, run 'groundwork backup -o FILE'. When it has its new system,"
+                  + " run 'groundwork restore FILE --etcd'."
                   + " docs/guides/rebuild-kubernetes.md has the steps, also for two control planes."));
     }
     return endpoints()

@@ -1,0 +1,131 @@
+package io.groundwork.probe.topics;
+
+import io.groundwork.agent.query.BackupAnswer;
+import io.groundwork.agent.query.BackupAnswer.Group;
+import io.groundwork.agent.query.BackupQuery;
+import io.groundwork.agent.query.TopicState;
+import io.groundwork.probe.client.AdminFutures;
+import io.groundwork.probe.client.AdminPages;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.client.GroupKind;
+import io.groundwork.probe.client.GroupPage;
+import io.groundwork.probe.client.QueryDeadline;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+
+/** Reads the consumer offsets for a backup, and the ids of the topics that they belong to. */
+public record OffsetBackup(Admin admin, QueryDeadline deadline) {
+  /** The offsets, and the characters of their metadata, that end a page. */
+  private static final int PAGE_OFFSETS = 100_000;
+
+  private static final int PAGE_CHARACTERS = 4 << 20;
+
+  public BackupAnswer.Catalog catalog() throws UnansweredException, InterruptedException {
+    KafkaFuture<String> clusterId = admin.describeCluster().clusterId();
+    KafkaFuture<Collection<GroupListing>> listed = admin.listGroups().all();
+    AdminPages pages = new AdminPages(admin, deadline);
+    Map<String, String> ids = new TreeMap<>();
+    List<Integer> partitions = new ArrayList<>();
+    pages.topics(
+        pages.topicNames(),
+        topic -> {
+          partitions.add(topic.partitions().size());
+          if (!TopicState.INTERNAL.contains(topic.name()) && !ProbeTopic.isName(topic.name())) {
+            Uuid id = topic.topicId();
+            ids.put(topic.name(), id == null || id.equals(Uuid.ZERO_UUID) ? "" : id.toString());
+          }
+        });
+    Set<String> groups = new TreeSet<>();
+    Set<String> active = new TreeSet<>();
+    Set<String> others = new TreeSet<>();
+    for (GroupListing group : AdminFutures.get(listed, "listing groups", deadline)) {
+      GroupKind kind = GroupKind.of(group);
+      if (kind == GroupKind.SHARE || kind == GroupKind.UNKNOWN) {
+        others.add(group.groupId());
+      } else if (kind != GroupKind.WORKERS) {
+        groups.add(group.groupId());
+        if (group
+            .groupState()
+            .filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD)
+            .isPresent()) {
+          active.add(group.groupId());
+        }
+      }
+    }
+    return new BackupAnswer.Catalog(
+        AdminFutures.get(clusterId, "reading the cluster's id", deadline),
+        ids,
+        partitions.stream().mapToInt(Integer::intValue).sum(),
+        List.copyOf(groups),
+        List.copyOf(active),
+        List.copyOf(others));
+  }
+
+  /**
+   * Ends the page early if half of the time is over, so that slow coordinators only take longer.
+   */
+  public BackupAnswer.Groups offsets(BackupQuery.ReadOffsets query)
+      throws UnansweredException, InterruptedException {
+    List<Group> groups = new ArrayList<>();
+    long count = 0;
+    long characters = 0;
+    for (GroupPage page :
+        GroupPage.split(admin, GroupKind.CONSUMER, query.groups(), query.partitions())) {
+      var asked =
+          admin.listConsumerGroupOffsets(
+              page.groups().stream()
+                  .collect(
+                      Collectors.toMap(name -> name, name -> new ListConsumerGroupOffsetsSpec())));
+      for (String name : page.groups()) {
+        Group group =
+            group(
+                name,
+                AdminFutures.get(
+                    asked.partitionsToOffsetAndMetadata(name),
+                    "reading the offsets of group " + name,
+                    deadline));
+        groups.add(group);
+        count += group.count();
+        characters +=
+            group.metadata().values().stream()
+                .flatMap(texts -> texts.values().stream())
+                .mapToLong(String::length)
+                .sum();
+        if (characters >= PAGE_CHARACTERS) {
+          return new BackupAnswer.Groups(groups);
+        }
+      }
+      if (count >= PAGE_OFFSETS || deadline.remainingMillis() < deadline.totalMillis() / 2) {
+        break;
+      }
+    }
+    return new BackupAnswer.Groups(groups);
+  }
+
+  private static Group group(String name, Map<TopicPartition, OffsetAndMetadata> committed) {
+    Map<String, Map<Integer, String>> metadata = new TreeMap<>();
+    committed.forEach(
+        (partition, offset) -> {
+          if (offset != null && !offset.metadata().isEmpty()) {
+            metadata
+                .computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
+                .put(partition.partition(), offset.metadata());
+          }
+        });
+    return new Group(name, GroupPage.byTopic(committed, OffsetAndMetadata::offset), metadata);
+  }
+}

@@ -1,0 +1,174 @@
+package io.groundwork.controller.command.restore;
+
+import io.groundwork.agent.mirror.ClusterLogin;
+import io.groundwork.agent.mirror.GroupPosition;
+import io.groundwork.agent.query.BackupAnswer;
+import io.groundwork.agent.query.BackupAnswer.Group;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.TopicContents;
+import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.topics.TopicReader;
+import io.groundwork.controller.command.backup.Backup;
+import io.groundwork.controller.command.backup.KafkaReader;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaStep;
+import io.groundwork.controller.engine.Operation;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.bind.DidYouMean;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Gives a group without members the offsets of a backup. They mean something only in the same
+ * cluster, and in the same topics, so the ids of both are compared.
+ */
+public record GroupRestore(RestoreOptions options, String name) implements Operation {
+  private static final int KAFKA_MILLIS = 60_000;
+
+  @Override
+  public void run(RunContext context) {
+    ChangeReview review = new ChangeReview(context, ChangingCommand.RESTORE);
+    PlanContext hosts = options.reviewForKafka(context, review);
+    Group saved = saved();
+    KafkaReader cluster = KafkaReader.of(context, hosts, refused());
+    OffsetPlan plan = plan(context, cluster, saved);
+    Brokers brokers = cluster.brokers();
+    if (!plan.positions.isEmpty()) {
+      context.note(null, Broker.NAME, plan.cost());
+      if (!options.dryRun()) {
+        review.confirm(
+            options.consent(),
+            List.of("The group " + name + " gets the offsets of " + options.source() + "."));
+        context.hostOutcomes().markChanged(brokers.queryHost());
+        commit(context, brokers, plan.positions);
+      }
+    }
+    for (GroupPosition each : plan.positions) {
+      options.report(
+          context,
+          brokers.queryHost(),
+          Broker.NAME,
+          "offset of " + name + " in " + each.topic() + "-" + each.partition(),
+          new Difference(
+              "offset",
+              Objects.toString(plan.present(each.topic(), each.partition()), "none"),
+              Long.toString(each.offset())));
+    }
+    hosts.facts().keySet().forEach(context.hostOutcomes()::markComplete);
+  }
+
+  private Group saved() {
+    List<Group> groups = options.kafka().groups();
+    return groups.stream()
+        .filter(group -> group.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> {
+              String similar = DidYouMean.suggest(name, groups.stream().map(Group::name).toList());
+              return new InvalidInputException(
+                  "--group " + name,
+                  "the backup has no offsets of this group",
+                  similar == null
+                      ? "'groundwork restore FILE' lists its groups."
+                      : "Did you mean " + similar + "?");
+            });
+  }
+
+  private OffsetPlan plan(RunContext context, KafkaReader cluster, Group saved) {
+    BackupAnswer.Catalog catalog = cluster.catalog();
+    if (!catalog.clusterId().equals(options.kafka().clusterId())) {
+      throw context.refuse(
+          null,
+          refused(),
+          "the backup is of another cluster, with the id "
+              + options.kafka().clusterId()
+              + " instead of "
+              + catalog.clusterId()
+              + ", and its offsets mean other messages here",
+          "Nothing was changed. Use a backup of this cluster. To carry offsets to another one, use a mirror and 'groundwork failover'.");
+    }
+    if (catalog.activeGroups().contains(name)) {
+      throw context.refuse(
+          null,
+          refused(),
+          "the group has members",
+          "Nothing was changed. Stop its consumers, then run the command again. One that was killed counts until its session ends, 45 s by default.");
+    }
+    List<String> same =
+        options.kafka().topics().stream()
+            .filter(topic -> saved.offsets().containsKey(topic.name()) && isSame(topic, catalog))
+            .map(Backup.Topic::name)
+            .toList();
+    Map<String, TopicContents> contents = new HashMap<>();
+    for (List<String> page : TopicReader.batches(same)) {
+      contents.putAll(
+          cluster
+              .ask(
+                  new TopicQuery.Measure(
+                      cluster.brokers().servers(), page, Map.of(), false, KAFKA_MILLIS))
+              .byName());
+    }
+    OffsetPlan plan =
+        new OffsetPlan(
+            saved,
+            cluster.groups(List.of(name), catalog).stream()
+                .findFirst()
+                .map(Group::offsets)
+                .orElse(Map.of()),
+            contents);
+    if (plan.usable == 0) {
+      Event.Finding first = plan.findings.get(0);
+      throw context.refuse(
+          null,
+          refused(),
+          first.seen() + ": " + first.why(),
+          "Nothing was changed. Use a later backup, or let the group begin as its auto.offset.reset says.");
+    }
+    plan.findings.forEach(context::report);
+    return plan;
+  }
+
+  /** A topic that had no id is judged only by the range of its offsets. */
+  private static boolean isSame(Backup.Topic topic, BackupAnswer.Catalog catalog) {
+    String id = catalog.topicIds().get(topic.name());
+    return id != null && (topic.id().isEmpty() || topic.id().equals(id));
+  }
+
+  private void commit(RunContext context, Brokers brokers, List<GroupPosition> positions) {
+    ClusterLogin login = ClusterLogin.ofMember(brokers.servers());
+    GateRunner gates = new GateRunner(context);
+    gates.run(
+        List.of(
+            KafkaStep.of(
+                brokers,
+                "offsets committed",
+                Duration.ofSeconds(30),
+                new MirrorQuery.SetPositions(login, positions, KAFKA_MILLIS))));
+    gates.requireOpen(
+        List.of(
+            new KafkaReadBack(
+                brokers,
+                "offsets read back",
+                queries ->
+                    Verdict.ofText(
+                        queries.ask(
+                            brokers.queryHost(),
+                            new MirrorQuery.CheckPositions(login, positions, KAFKA_MILLIS))))));
+  }
+
+  private String refused() {
+    return "the offsets of " + name + " were not restored";
+  }
+}

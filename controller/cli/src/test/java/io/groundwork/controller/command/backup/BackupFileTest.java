@@ -1,0 +1,195 @@
+package io.groundwork.controller.command.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.Secret;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BackupFileTest {
+  private static final Path FROZEN = Path.of("src/test/resources/backup-1/prod.tar.gpg");
+
+  private final Backup backup = SampleBackup.create();
+  @TempDir private Path folder;
+
+  private BackupFile file() {
+    return new BackupFile(folder.resolve("prod.tar.gpg"), SampleBackup.PASSPHRASE);
+  }
+
+  /** Writes a file whose key is cheap, so that a test can open it often. */
+  private byte[] encrypt(OpenPgp.Writer plain) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    new OpenPgp(SampleBackup.PASSPHRASE, 0).encrypt(out, plain);
+    Files.write(file().path(), out.toByteArray());
+    return out.toByteArray();
+  }
+
+  private byte[] write(Backup content) throws IOException {
+    return encrypt(
+        plain -> BackupTar.write(content, out -> out.write(SampleBackup.SNAPSHOT), plain));
+  }
+
+  private void assertSample(Backup read) {
+    assertThat(read.kafka()).isEqualTo(backup.kafka());
+    assertThat(read.etcd()).isEqualTo(backup.etcd());
+    assertThat(read.folder()).usingRecursiveComparison().isEqualTo(backup.folder());
+    assertThat(read.describe()).isEqualTo(backup.describe());
+  }
+
+  private String run(String... command) throws Exception {
+    Process process =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  private void gpg(String arguments) throws Exception {
+    Files.writeString(folder.resolve("passphrase"), SampleBackup.PASSPHRASE.reveal());
+    run(
+        ("gpg --homedir . --batch --no-autostart --pinentry-mode loopback --passphrase-file passphrase "
+                + arguments)
+            .split(" ", -1));
+  }
+
+  @Test
+  void theSampleOfFormat1Opens() {
+    ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+
+    assertSample(new BackupFile(FROZEN, SampleBackup.PASSPHRASE).read(snapshot));
+    assertThat(snapshot.toByteArray()).isEqualTo(SampleBackup.SNAPSHOT);
+  }
+
+  @Test
+  void gpgAndTarOpenABackupThatOnlyItsOwnerCanRead() throws Exception {
+    file().write(backup, out -> out.write(SampleBackup.SNAPSHOT));
+
+    gpg("--output plain.tar --decrypt prod.tar.gpg");
+    run("tar", "-xf", "plain.tar");
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file().path())))
+        .isEqualTo("rw-------");
+    assertThat(folder.resolve("files/prod-authority/authority.key")).hasContent("a key");
+    assertThat(folder.resolve("etcd.db")).hasBinaryContent(SampleBackup.SNAPSHOT);
+    assertThat(Files.readString(folder.resolve("kafka/topics.jsonl")))
+        .contains("\"name\":\"orders\"");
+  }
+
+  @Test
+  void aBackupThatGpgHasEncryptedAgainOpens() throws Exception {
+    write(backup);
+    gpg("--output plain.tar --decrypt prod.tar.gpg");
+
+    gpg("--yes --s2k-count 65536 --cipher-algo AES256 --output prod.tar.gpg --symmetric plain.tar");
+
+    assertThat(BackupFile.existing(file().path().toString())).isEqualTo(file().path());
+    assertSample(file().read());
+  }
+
+  @Test
+  void aWrongPassphraseIsNamed() throws IOException {
+    write(backup);
+
+    assertThatThrownBy(new BackupFile(file().path(), new Secret("another"))::read)
+        .isInstanceOf(InvalidInputException.class)
+        .hasMessageContaining("the passphrase is wrong");
+  }
+
+  @Test
+  void aFileThatEndsEarlyIsCalledTruncated() throws IOException {
+    byte[] whole = write(backup);
+
+    for (int length = 1;
+        length < whole.length;
+        length += length < 50 || length > whole.length - 60 ? 1 : 37) {
+      Files.write(file().path(), Arrays.copyOf(whole, length));
+      assertThatThrownBy(file()::read, "%d of %d bytes", length, whole.length)
+          .isInstanceOf(InvalidInputException.class)
+          .hasMessageContaining("truncated or damaged");
+    }
+  }
+
+  @Test
+  void aChangedByteIsNoticed() throws IOException {
+    byte[] whole = write(backup);
+
+    for (int at = whole.length - 1; at > 0; at -= 23) {
+      byte[] changed = whole.clone();
+      changed[at] ^= 1;
+      Files.write(file().path(), changed);
+      assertThatThrownBy(file()::read, "byte %d", at).isInstanceOf(InvalidInputException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../.profile", "a/../../b", "/etc/passwd", "."})
+  void aNameThatLeadsOutOfTheFolderIsRefused(String name) throws IOException {
+    write(SampleBackup.withFiles(SampleBackup.file(name, "text")));
+
+    assertThatThrownBy(file()::read).hasMessageContaining("leads out of the archive");
+  }
+
+  @Test
+  void aNewerFormatIsNamed() throws IOException {
+    byte[] manifest = "{\"format\":2}".getBytes(StandardCharsets.UTF_8);
+    encrypt(
+        plain -> {
+          TarArchiveOutputStream tar = new TarArchiveOutputStream(plain);
+          TarArchiveEntry entry = new TarArchiveEntry("backup.json");
+          entry.setSize(manifest.length);
+          tar.putArchiveEntry(entry);
+          tar.write(manifest);
+          tar.closeArchiveEntry();
+          tar.finish();
+        });
+
+    assertThatThrownBy(file()::read)
+        .hasMessageContaining(
+            "it has format 2, and this version of Groundwork reads up to format 1");
+  }
+
+  @Test
+  void aBackupThatDoesNotReadBackLeavesTheEarlierOneAndNoOtherFile() throws IOException {
+    byte[] earlier = write(backup);
+    Path killed = Files.createFile(folder.resolve(".groundwork-backup-1.part"));
+    Files.setLastModifiedTime(killed, FileTime.from(Instant.now().minus(Duration.ofDays(1))));
+
+    assertThatThrownBy(
+            () -> file().write(backup, out -> out.write(new byte[SampleBackup.SNAPSHOT.length])))
+        .hasMessageContaining("does not have its digest");
+
+    assertThat(file().path()).hasBinaryContent(earlier);
+    assertThat(folder.toFile().list()).containsExactly("prod.tar.gpg");
+  }
+
+  @Test
+  void anotherKindOfFileIsNeitherReadNorReplaced() throws IOException {
+    String inventory = Files.writeString(folder.resolve("hosts.yaml"), "cluster: prod").toString();
+
+    assertThatThrownBy(() -> BackupFile.existing(inventory)).hasMessageContaining("not a backup");
+    assertThatThrownBy(() -> BackupFile.existing(inventory + "x"))
+        .hasMessageContaining("no such file");
+    assertThatThrownBy(() -> BackupFile.replaceable(inventory))
+        .hasMessageContaining("not an earlier backup");
+    assertThatThrownBy(() -> BackupFile.replaceable(folder.toString()))
+        .hasMessageContaining("not an earlier backup");
+    assertThatThrownBy(() -> BackupFile.replaceable(folder + "/a/b"))
+        .hasMessageContaining("not a folder that you can write");
+  }
+}

@@ -1,0 +1,95 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import io.groundwork.agent.query.EtcdAnswer.NodeFiles;
+import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.report.Format;
+import io.groundwork.controller.report.Refusal;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares a backup of etcd with the machines: their cluster, their addresses and their version.
+ */
+record EtcdRestoreChecks(EtcdRestore restore) {
+  /**
+   * A lone control plane may have another CA, because an install creates a new cluster on a new
+   * system.
+   */
+  Optional<Refusal> refusal(String cluster) {
+    PlanContext hosts = restore.hosts();
+    List<String> foreign =
+        KubeNode.all(hosts).stream().filter(restore::isForeign).map(KubeNode::name).toList();
+    boolean isAlone = hosts.inventory().with(KubeNode.NAME).size() == 1;
+    if ((!foreign.isEmpty() && !isAlone)
+        || (!restore.rebuilt().isEmpty() && !cluster.equals(hosts.inventory().cluster()))) {
+      return refuse(
+          "the backup is of another cluster: "
+              + (foreign.isEmpty()
+                  ? cluster
+                  : "its CA is not that of " + Format.shortList(foreign)),
+          "Use the inventory and a backup of the same cluster. To give up the present cluster, run 'groundwork reset --delete-data "
+              + hosts.inventory().cluster()
+              + "' first.");
+    }
+    for (KubeNode node : restore.rebuilt()) {
+      NodeFiles own = restore.saved().get(node.name());
+      if (own == null) {
+        return refuse(
+            "the backup lacks the files of " + node.name() + ", which has none of its own",
+            "Leave it out of the inventory, and switch it off. Run the command again, then put it back and run install.");
+      }
+      if (node.facts().addresses().stream()
+          .noneMatch(
+              address ->
+                  EtcdRestore.peerUrl(own).contains("//" + IpAddresses.endpoint(address, 2380)))) {
+        return refuse(
+            "the certificates of "
+                + node.name()
+                + " are for "
+                + EtcdRestore.peerUrl(own)
+                + ", an address that it does not have",
+            "Give the machine its former address, then run the command again.");
+      }
+    }
+    return otherVersion();
+  }
+
+  /**
+   * The snapshot has the versions of kube-proxy and CoreDNS, and objects in the forms of its
+   * release.
+   */
+  private Optional<Refusal> otherVersion() {
+    List<String> versions =
+        restore.saved().values().stream().map(EtcdRestoreChecks::version).distinct().toList();
+    for (KubeNode node : restore.controlPlanes()) {
+      boolean isRebuilt = restore.rebuilt().contains(node);
+      String version =
+          isRebuilt ? node.settings().version().text() : version(restore.present(node));
+      if (!versions.contains(version)) {
+        return refuse(
+            "the backup is of Kubernetes "
+                + String.join(" and ", versions)
+                + ", but "
+                + node.name()
+                + (isRebuilt ? " would get " : " has ")
+                + version,
+            isRebuilt
+                ? "Set components.kubeadm.version to "
+                    + versions.get(0)
+                    + ", restore, and upgrade afterwards."
+                : "Use a backup of this version. Or give all nodes a new system, and restore with the inventory from the backup.");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Refusal> refuse(String why, String next) {
+    return Optional.of(new Refusal(EtcdRestore.REFUSED, why, "Nothing was changed. " + next));
+  }
+
+  private static String version(NodeFiles files) {
+    return EtcdRestore.tag(files.manifest("kube-apiserver")).orElse("an unknown version");
+  }
+}
