@@ -71,7 +71,7 @@ final class HostTable {
   private String legend(boolean isFolded) {
     List<String> parts = new ArrayList<>();
     if (hosts.stream().anyMatch(host -> !host.leading().isEmpty())) {
-      parts.add("* leads its quorum");
+      parts.add("* leader or active controller");
     }
     if (hosts.stream().anyMatch(host -> host.stop() == HostRow.Stop.YES)) {
       parts.add("stop one host at a time");

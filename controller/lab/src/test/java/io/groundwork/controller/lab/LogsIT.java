@@ -85,7 +85,10 @@ class LogsIT {
       Stream.concat(passwords.stream(), Stream.of(key.lines().toList().get(1)))
           .forEach(secret -> softly.assertThat(text.contains(secret)).as(secret).isFalse());
     }
-    softly.assertThat(status()).containsPattern("node1 .*zookeeper\\*").contains("Healthy");
+    softly
+        .assertThat(status())
+        .contains("kafka*")
+        .containsPattern("node1 .* ok +[1-9][0-9]* .* no");
 
     RunningCommand following =
         Groundwork.start("logs", "--follow", "--grep", "planted", "--since", "1h", "-i", inventory);

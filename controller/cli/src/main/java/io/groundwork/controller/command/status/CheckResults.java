@@ -22,8 +22,10 @@ public record CheckResults(Instant at, ClusterAnswers answers, Map<String, Strin
 
   public static CheckResults ask(RunContext context, PlanContext planContext, StatusReader reader) {
     Instant began = Instant.now();
+    ClusterAnswers answers = reader.ask();
+    // Afterwards, because more questions at once could make a busy host miss the limit of a check.
     Map<String, CompletableFuture<Optional<String>>> asked = new HashMap<>();
-    for (String name : reader.askableComponents()) {
+    for (String name : answers.components()) {
       LiveChecks checks =
           Objects.requireNonNull(context.runInputs().components().get(name))
               .liveChecks(planContext);
@@ -33,7 +35,6 @@ public record CheckResults(Instant at, ClusterAnswers answers, Map<String, Strin
               .executor()
               .start(() -> Optional.ofNullable(checks.leader(context.sessionPool()))));
     }
-    ClusterAnswers answers = reader.ask();
     Map<String, String> leaders = new HashMap<>();
     asked.forEach((name, host) -> HostExecutor.join(host).ifPresent(its -> leaders.put(name, its)));
     return new CheckResults(began, answers, leaders);

@@ -66,7 +66,6 @@ public final class StatusOperation implements Operation {
     StatusReader reader = new StatusReader(context, planContext);
     HostExecutor executor = context.executor();
     var results = executor.start(() -> ask(context, planContext, reader));
-    var partitions = executor.start(() -> ledPartitions(context, planContext, reader));
     var clients = executor.start(() -> ClientAccess.lines(context, planContext));
     ClusterPicture picture =
         MachineReading.of(context, planContext, reader, runLogs, List.of())
@@ -83,10 +82,10 @@ public final class StatusOperation implements Operation {
     context.report(List.copyOf(new LostQuorums(context, planContext).findings().values()));
     context.report(new ClusterStatus(lines));
     if (hasTable) {
+      Map<String, Integer> partitions =
+          ledPartitions(context, planContext, HostExecutor.join(results).answers().components());
       context.report(
-          new StatusOverviews(
-                  picture.withLines(lines), HostExecutor.join(partitions), inventoryFile)
-              .overview());
+          new StatusOverviews(picture.withLines(lines), partitions, inventoryFile).overview());
     }
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }
@@ -98,10 +97,10 @@ public final class StatusOperation implements Operation {
         : new CheckResults(Instant.now(), reader.ask(), Map.of());
   }
 
-  private Map<String, Integer> ledPartitions(
-      RunContext context, PlanContext planContext, StatusReader reader) {
+  private static Map<String, Integer> ledPartitions(
+      RunContext context, PlanContext planContext, List<String> components) {
     Map<String, Integer> counts = new HashMap<>();
-    for (String name : hasTable ? reader.askableComponents() : List.<String>of()) {
+    for (String name : components) {
       Component component = Objects.requireNonNull(context.runInputs().components().get(name));
       counts.putAll(component.liveChecks(planContext).ledPartitions(context.sessionPool()));
     }

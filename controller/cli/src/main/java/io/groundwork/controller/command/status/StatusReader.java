@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of the running clusters, in two parts. Which members run follows from the facts
@@ -46,15 +45,18 @@ public final class StatusReader {
   private final List<Phase> phases;
   private final List<Gate> gates;
   private final ServiceStates services;
-  private @Nullable LostMajorities lost;
 
   /**
    * What the clusters have answered.
    *
    * @param stops for the members that were checked
+   * @param components those that could be asked
    */
   public record ClusterAnswers(
-      List<StatusLine> lines, List<StopVerdict> stops, List<DataDiskUsage.Usage> disks) {
+      List<StatusLine> lines,
+      List<StopVerdict> stops,
+      List<DataDiskUsage.Usage> disks,
+      List<String> components) {
     /** Returns {@link #memberLines} with these, whose counts of members replace the first ones. */
     public List<StatusLine> after(List<StatusLine> memberLines) {
       List<StatusLine> all = new ArrayList<>(memberLines);
@@ -125,11 +127,17 @@ public final class StatusReader {
    */
   public ClusterAnswers ask() {
     if (planContext.facts().isEmpty()) {
-      return new ClusterAnswers(List.of(), List.of(), List.of());
+      return new ClusterAnswers(List.of(), List.of(), List.of(), List.of());
     }
     HostExecutor executor = context.executor();
-    LostMajorities lost = lost();
+    LostMajorities lost =
+        new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
     List<Phase> askable = phases.stream().filter(phase -> lost.spares(phase.component())).toList();
+    // Questions to a cluster that is down would only wait for their time limits.
+    List<Gate> answerable =
+        gates.stream()
+            .filter(gate -> !services.isDown(gate.component()) && lost.spares(gate.component()))
+            .toList();
     var members = executor.start(() -> new MemberHealth(context, planContext).findings());
     Function<String, List<String>> outages =
         component ->
@@ -138,7 +146,7 @@ public final class StatusReader {
                 .map(Finding::host)
                 .toList();
     StoppableHosts stoppable = new StoppableHosts(context, planContext, services, outages);
-    var verdicts = executor.start(() -> check(context, answerableGates()));
+    var verdicts = executor.start(() -> check(context, answerable));
     var stopLines = executor.start(() -> stoppable.lines(lost::spares));
     var unprotected = executor.start(() -> unprotected(context, askable, services));
     var reports =
@@ -163,26 +171,11 @@ public final class StatusReader {
     lines.addAll(diskLines(HostExecutor.join(disks)));
     lines.addAll(HostExecutor.join(systemDisks));
     lines.addAll(expiries(context, planContext));
-    return new ClusterAnswers(lines, stoppable.verdicts(), HostExecutor.join(disks));
-  }
-
-  /** Returns the components whose clusters can answer. */
-  List<String> askableComponents() {
-    return answerableGates().stream().map(Gate::component).distinct().toList();
-  }
-
-  /** Questions to a cluster that is down would only wait for their time limits. */
-  private List<Gate> answerableGates() {
-    return gates.stream()
-        .filter(gate -> !services.isDown(gate.component()) && lost().spares(gate.component()))
-        .toList();
-  }
-
-  private synchronized LostMajorities lost() {
-    if (lost == null) {
-      lost = new LostMajorities(context.runInputs(), services, gates, own -> check(context, own));
-    }
-    return lost;
+    return new ClusterAnswers(
+        lines,
+        stoppable.verdicts(),
+        HostExecutor.join(disks),
+        answerable.stream().map(Gate::component).distinct().toList());
   }
 
   /** Describes what will stop working at a known time. */
