@@ -87,7 +87,7 @@ class LogsIT {
     }
     softly
         .assertThat(status())
-        .contains("kafka*")
+        .contains("kafka*", "Healthy")
         .containsPattern("node1 .* ok +[1-9][0-9]* .* no");
 
     RunningCommand following =

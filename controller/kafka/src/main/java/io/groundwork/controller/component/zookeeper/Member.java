@@ -23,6 +23,9 @@ public record Member(
   /** Timeout for a member's answer about itself. */
   private static final int SRVR_MILLIS = 2000;
 
+  /** The first handshake of a Java process takes seconds on a busy host. */
+  private static final int ENCRYPTED_SRVR_MILLIS = 6000;
+
   String name() {
     return host.name();
   }
@@ -66,7 +69,7 @@ public record Member(
         .map(
             port ->
                 new NodeQuery.Srvr(
-                    host.address(), port, listeners.isReachedEncrypted(), SRVR_MILLIS))
+                    host.address(), port, listeners.isReachedEncrypted(), srvrMillis(listeners)))
         .toList();
   }
 
@@ -79,6 +82,10 @@ public record Member(
   NodeQuery.Srvr srvrAt(String address) {
     String bare = address.replace("[", "").replace("]", "");
     return new NodeQuery.Srvr(
-        bare, listeners.port(host), listeners.isReachedEncrypted(), SRVR_MILLIS);
+        bare, listeners.port(host), listeners.isReachedEncrypted(), srvrMillis(listeners));
+  }
+
+  private static int srvrMillis(ZooKeeperListeners listeners) {
+    return listeners.isReachedEncrypted() ? ENCRYPTED_SRVR_MILLIS : SRVR_MILLIS;
   }
 }
