@@ -89,6 +89,9 @@ record FileRestore(Backup.Folder saved, Path folder, EventSink events) {
   }
 
   private void requireFreePlaces() throws IOException {
+    if (Files.exists(folder) && !Files.isDirectory(folder)) {
+      throw new IOException("it is not a folder");
+    }
     Set<String> obstacles = new TreeSet<>();
     for (LocalFile file : saved.files()) {
       Path target = target(file);

@@ -80,6 +80,13 @@ class FileRestoreTest {
     assertThat(root.resolve("new").toFile().list()).containsExactly("hosts.yaml");
   }
 
+  @Test
+  void aFileInPlaceOfTheFolderIsNamed() throws IOException {
+    Files.createFile(root.resolve("new"));
+
+    assertThatThrownBy(() -> restore(true)).hasMessageContaining("it is not a folder");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"ca", "hosts.yaml"})
   void noLinkLeadsOutOfTheFolder(String name) throws IOException {
