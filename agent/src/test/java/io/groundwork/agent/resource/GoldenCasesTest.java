@@ -46,6 +46,7 @@ public class GoldenCasesTest {
         .filter(
             kind ->
                 !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))
+        .filter(kind -> kind != MetadataReplaced.class) // MetadataReplacedTest moves real files.
         .flatMap(kind -> cases(name(kind)));
   }
 
