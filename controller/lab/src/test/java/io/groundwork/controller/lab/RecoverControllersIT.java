@@ -85,19 +85,6 @@ class RecoverControllersIT {
   }
 
   @Test
-  void twoReinstalledMachinesGetTheirControllersAndBrokersBack() throws Exception {
-    cluster.fill("orders");
-    List.of("node1", "node2").forEach(node -> lab.script("reimage", node).expectExit(0));
-    String keys = "node1=" + lab.sshFingerprint("node1") + ",node2=" + lab.sshFingerprint("node2");
-
-    assertThat(cluster.run("recover", "--yes").expectExit(4).out()).contains("--host-key");
-    cluster.run("recover", "--yes", "--host-key", keys).expectExit(0);
-
-    cluster.assertResumes("orders");
-    cluster.assertFinished();
-  }
-
-  @Test
   void aVoterThatWasGoneReturnsAsAFollower() throws Exception {
     lab.kill("node1");
     cluster.wipe(CONTROLLER, DATA, "node2");

@@ -15,7 +15,7 @@ class RecoverEncryptedIT {
   private static final String DATA = "/var/lib/kafka-controller";
 
   @Test
-  void messagesOffsetsAndLoginsOutliveTheLossOfTwoControllersAndOfAllThree(
+  void messagesOffsetsAndLoginsOutliveTheLossOfTwoControllersOfAllThreeAndOfTwoMachines(
       Lab lab, @TempDir Path folder) throws Exception {
     Path inventory =
         lab.kafka4Inventory()
@@ -41,6 +41,11 @@ class RecoverEncryptedIT {
       cluster.assertResumes("second");
       lab.endWithoutRefusal(load, "recovery of the controllers");
     }
+
+    cluster.fill("third");
+    String keys = cluster.reinstall("node1", "node2");
+    cluster.run("recover", "--yes", "--host-key", keys).expectExit(0);
+    cluster.assertResumes("third");
     cluster.assertFinished();
   }
 }

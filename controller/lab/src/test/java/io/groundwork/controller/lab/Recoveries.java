@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -62,6 +63,14 @@ record Recoveries(Lab lab, Path inventory, Map<String, Object> connection) {
       lab.asRoot(
           node, "systemctl stop " + service + "; find " + directory + " -mindepth 1 -delete");
     }
+  }
+
+  /** Gives hosts new systems, and returns the value of --host-key for them. */
+  String reinstall(String... nodes) {
+    Stream.of(nodes).forEach(node -> lab.script("reimage", node).expectExit(0));
+    return Stream.of(nodes)
+        .map(node -> node + "=" + lab.sshFingerprint(node))
+        .collect(Collectors.joining(","));
   }
 
   /** Creates a topic with messages, of which a group with the same name has read a part. */
