@@ -17,6 +17,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,11 +30,15 @@ class RecoverControllersIT {
   private static final String LOG = DATA + "/__cluster_metadata-0";
 
   private final Lab lab;
-  private final Recoveries cluster;
+  private Recoveries cluster;
 
   RecoverControllersIT(Lab lab) {
     this.lab = lab;
-    this.cluster = Recoveries.of(lab, lab.kafka4Inventory());
+  }
+
+  @BeforeEach
+  void readTheInventoryOfTheRestoredLab() {
+    cluster = Recoveries.of(lab, lab.kafka4Inventory());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,11 +16,15 @@ class RecoverZooKeeperIT {
   private static final String DATA = "/var/lib/zookeeper";
 
   private final Lab lab;
-  private final Recoveries cluster;
+  private Recoveries cluster;
 
   RecoverZooKeeperIT(Lab lab) {
     this.lab = lab;
-    this.cluster = Recoveries.of(lab, lab.inventory());
+  }
+
+  @BeforeEach
+  void readTheInventoryOfTheRestoredLab() {
+    cluster = Recoveries.of(lab, lab.inventory());
   }
 
   @Test
