@@ -268,7 +268,7 @@ class ResourceRulesTest {
             List.of(new DamagedFiles.Part("/full", "junk-0", DamagedFiles.Content.REPLICA)),
             "today"),
         new MetadataReplaced(
-            "kafka",
+            "root",
             new FilesSetAside("full.service", List.of(), "today"),
             List.of(new DamagedFiles.Part("/votes", "log", DamagedFiles.Content.METADATA)),
             Map.of("/votes/log/epoch", "7")));
