@@ -10,6 +10,9 @@ public final class RecoveryFiles {
   /** The file that marks a host whose other services have yet to be rebuilt. */
   public static final String REBUILD = "rebuild";
 
+  /** The file that marks a host whose new disk may have got the copy, and is not recorded yet. */
+  public static final String FILLING = "filling";
+
   /** Has the files that arrive from another host, until they are complete. */
   public static final String STAGED = DIRECTORY + "/staged";
 

@@ -75,6 +75,24 @@ public record BackupFile(Path path, Secret passphrase) {
     }
   }
 
+  /** Refuses to replace a file that this cluster's backup with this passphrase has not written. */
+  void requireEarlierBackupOf(String cluster) {
+    String next = "Nothing was changed. Move that file away, or give another one with -o.";
+    String other;
+    try {
+      other =
+          Files.exists(path) && Files.size(path) > 0
+              ? decrypt(path, OutputStream.nullOutputStream()).cluster()
+              : cluster;
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          path.toString(), "it exists, and is no whole backup with this passphrase", next);
+    }
+    if (!other.equals(cluster)) {
+      throw new InvalidInputException(path.toString(), "it is the backup of " + other, next);
+    }
+  }
+
   /** Returns the absolute path of an argument. */
   public static Path path(String name) {
     try {

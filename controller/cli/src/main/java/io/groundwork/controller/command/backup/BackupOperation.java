@@ -40,6 +40,7 @@ public record BackupOperation(BackupFile file, Path inventory) implements Operat
   @Override
   public void run(RunContext context) {
     Inventory all = context.runInputs().inventory();
+    file.requireEarlierBackupOf(all.cluster());
     OperatorFiles files =
         new OperatorFiles(all, context.runInputs().components().values(), file.path());
     Backup.Folder folder = files.collect(inventory);

@@ -190,7 +190,7 @@ record ClusterLosses(
       new MissingData(context, hosts)
           .on(host).stream()
               // An earlier run may have filled a new disk.
-              .filter(gone -> !marks.unfinished().contains(name))
+              .filter(gone -> !marks.filling().contains(name))
               .filter(gone -> gone.hasFiles() && !options.acceptedLosses().contains(gone.path()))
               .forEach(gone -> findings.add(onOtherDisk(gone)));
     }

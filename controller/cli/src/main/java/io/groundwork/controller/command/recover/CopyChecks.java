@@ -32,9 +32,7 @@ record CopyChecks(
    * @param isUnfinished whether an earlier recovery was interrupted
    */
   boolean isLost(boolean isUnfinished) {
-    int answering = survey.ofVoters().size();
-    if (!survey.isMajority(survey.intact())
-        || (isUnfinished && survey.intact().size() < answering)) {
+    if (!survey.isMajority(survey.intact())) {
       return true;
     }
     if (survey.quorum().hasLeader(context.sessionPool())) {

@@ -31,6 +31,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Gives the voters of a lost quorum the newest copy, and starts them. The copy is chosen and
@@ -74,9 +76,14 @@ record QuorumRepair(
     Resource staged = new Directory.Reverted(RecoveryFiles.STAGED, true);
     new RecordFiles(context).apply(List.of(RecoveryMarks.on(phases.names(), staged)));
     new GateRunner(context).run(List.of(new CopyTransfer(survey)));
+    Set<String> voters =
+        survey.ofVoters().stream().map(each -> each.holder().name()).collect(Collectors.toSet());
+    marks.markFilling(voters);
     replace(hosts, survey, phases);
     requireSameCopy(hosts, survey);
-    return start(forgetFormerDisks(new Preflight(context).refreshFacts(hosts), phases), name);
+    PlanContext filled = forgetFormerDisks(new Preflight(context).refreshFacts(hosts), phases);
+    marks.markFilled(voters);
+    return start(filled, name);
   }
 
   /** The host with the newest copy comes last: until then, it may be the only one that has it. */

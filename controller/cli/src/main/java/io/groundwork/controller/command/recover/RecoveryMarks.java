@@ -22,13 +22,17 @@ import java.util.TreeSet;
  *
  * @param unfinished the hosts that take part in one
  * @param toRebuild those of them whose rebuild has not ended
+ * @param filling those on which an interrupted run may have filled a new disk
  */
-record RecoveryMarks(RunContext context, Set<String> unfinished, Set<String> toRebuild) {
+record RecoveryMarks(
+    RunContext context, Set<String> unfinished, Set<String> toRebuild, Set<String> filling) {
   private static final int LIST_MILLIS = 15_000;
   private static final String REBUILD = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.REBUILD;
+  private static final String FILLING = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.FILLING;
 
   static RecoveryMarks read(RunContext context, PlanContext hosts) {
-    RecoveryMarks marks = new RecoveryMarks(context, new TreeSet<>(), new TreeSet<>());
+    RecoveryMarks marks =
+        new RecoveryMarks(context, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     for (String host : hosts.facts().keySet()) {
       List<String> names =
           context
@@ -43,6 +47,9 @@ record RecoveryMarks(RunContext context, Set<String> unfinished, Set<String> toR
       if (names != null && names.contains(RecoveryFiles.REBUILD)) {
         marks.toRebuild.add(host);
       }
+      if (names != null && names.contains(RecoveryFiles.FILLING)) {
+        marks.filling.add(host);
+      }
     }
     return marks;
   }
@@ -51,7 +58,7 @@ record RecoveryMarks(RunContext context, Set<String> unfinished, Set<String> toR
   void write(Collection<String> hosts, Collection<String> rebuilt) {
     toRebuild.addAll(rebuilt);
     unfinished.addAll(hosts);
-    unfinished.addAll(rebuilt);
+    unfinished.addAll(toRebuild);
     new RecordFiles(context)
         .apply(
             List.of(
@@ -71,6 +78,15 @@ record RecoveryMarks(RunContext context, Set<String> unfinished, Set<String> toR
     context.report(
         new Event.ResourceDone(
             host, "", "Recover", what, Event.Outcome.WOULD_CHANGE, List.of(), 0, null));
+  }
+
+  void markFilling(Set<String> hosts) {
+    new RecordFiles(context)
+        .apply(List.of(on(hosts, new File(FILLING, "", "root", "root", "0600", false))));
+  }
+
+  void markFilled(Set<String> hosts) {
+    new RecordFiles(context).apply(List.of(on(hosts, new File.Reverted(FILLING, ""))));
   }
 
   void markRebuilt(String host) {

@@ -179,6 +179,19 @@ class BackupFileTest {
   }
 
   @Test
+  void onlyTheSameClustersBackupIsReplaced() throws IOException {
+    file().requireEarlierBackupOf("staging");
+    write(backup);
+    file().requireEarlierBackupOf(backup.cluster());
+
+    assertThatThrownBy(() -> file().requireEarlierBackupOf("staging"))
+        .hasMessageContaining("it is the backup of " + backup.cluster());
+    Files.writeString(file().path(), "Änderungen");
+    assertThatThrownBy(() -> file().requireEarlierBackupOf(backup.cluster()))
+        .hasMessageContaining("no whole backup");
+  }
+
+  @Test
   void anotherKindOfFileIsNeitherReadNorReplaced() throws IOException {
     String inventory = Files.writeString(folder.resolve("hosts.yaml"), "cluster: prod").toString();
 

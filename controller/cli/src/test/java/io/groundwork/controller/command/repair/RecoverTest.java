@@ -3,12 +3,15 @@ package io.groundwork.controller.command.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.recovery.RecoveryFiles;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.fixture.Damage;
 import io.groundwork.controller.report.InvalidInputException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -128,6 +131,38 @@ class RecoverTest {
 
     assertThat(cluster.running(Controllers.UNIT)).hasSize(3);
     cluster.expect(0, "recover --dry-run");
+  }
+
+  @Test
+  void aBrokerWithoutAVoterIsMarkedAndRebuilt() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 4);
+    cluster.damage("node1", Damage.VOTER_DATA_EMPTIED);
+    cluster.damage("node2", Damage.VOTER_DATA_EMPTIED);
+    cluster.damage("node4", Damage.DATA_EMPTIED);
+    List<String> written = new ArrayList<>();
+    cluster.host("node4").fails = each -> !written.add(each.id());
+
+    cluster.expect(0, "recover");
+
+    assertThat(written)
+        .containsSubsequence(
+            "directory " + RecoveryFiles.DIRECTORY, "file " + RecoveryFiles.DIRECTORY + "/rebuild");
+    assertThat(cluster.running(Broker.UNIT)).hasSize(4);
+  }
+
+  @Test
+  void theMarksOfAFailedRunDoNotStopAQuorumThatServesAgain() {
+    DamagedCluster cluster = wiped(Mode.KRAFT, "node1", "node2");
+    cluster.host("node2").fails = each -> each.id().startsWith("service");
+    cluster.expect(3, "recover");
+    cluster.host("node2").fails = each -> false;
+    cluster.repair("start");
+    cluster.damage("node1", Damage.VOTER_DATA_EMPTIED);
+    cluster.host("node3").fails = each -> each instanceof Service.ServiceStopped;
+
+    cluster.expect(0, "recover");
+
+    assertThat(cluster.running(Controllers.UNIT)).hasSize(3);
   }
 
   @Test
