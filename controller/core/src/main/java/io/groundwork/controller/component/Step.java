@@ -40,6 +40,11 @@ public interface Step {
   /** Makes one attempt. */
   Verdict run(NodeChanges nodeChanges);
 
+  /** See {@link Gate#stallCauses}. */
+  default List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return List.of();
+  }
+
   /** See {@link Gate#isAdvancing}. */
   default boolean isAdvancing() {
     return false;

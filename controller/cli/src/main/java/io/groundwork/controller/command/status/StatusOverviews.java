@@ -1,6 +1,8 @@
 package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.nfs.NfsHosts;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.HostRow;
@@ -128,6 +130,8 @@ record StatusOverviews(
     if (machine.processes().stream().noneMatch(member -> member.presence() == Presence.RUNNING)) {
       return Stop.NO_MEMBER;
     }
-    return machine.stop() == null ? Stop.UNKNOWN : Stop.YES;
+    boolean servesOthers =
+        machine.otherRoles().stream().anyMatch(Set.of(KubeNode.NAME, NfsHosts.NAME)::contains);
+    return machine.stop() == null || servesOthers ? Stop.UNKNOWN : Stop.YES;
   }
 }

@@ -1,21 +1,26 @@
 package io.groundwork.controller.engine.apply;
 
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.gate.PolledStep;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Applies --throttle to the data that members copy from each other after their start. */
 public final class CopyThrottles {
   private final RunContext context;
   private final Set<String> components = new HashSet<>();
+  private boolean isCopying;
 
   public CopyThrottles(RunContext context) {
     this.context = context;
@@ -43,6 +48,28 @@ public final class CopyThrottles {
     return !copies.isEmpty();
   }
 
+  /**
+   * Waits for gates. Beside a throttled copy, the steps that open them come first, because the copy
+   * may take longer than a gate waits.
+   */
+  void requireOpen(GateRunner runner, List<Gate> gates) {
+    Map<Boolean, List<Gate>> byTurn =
+        gates.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> isCopying && each instanceof PolledStep && !each.writes()));
+    runner.requireOpen(byTurn.getOrDefault(true, List.of()));
+    runner.requireOpen(byTurn.getOrDefault(false, List.of()));
+  }
+
+  /** Follows the throttled copies of members that have restarted, before the next one stops. */
+  void await(RollingRestartPolicy policy, Set<String> restarted) {
+    if (isCopying && !restarted.isEmpty()) {
+      new GateRunner(context)
+          .run(policy.throttleCopies(new StageControl(context), restarted).stream().toList());
+    }
+  }
+
   /** A member copies after the first of its phases that starts it. */
   private Optional<Step> begin(Phase phase) {
     RollingRestartPolicy policy = phase.rollingRestartPolicy();
@@ -51,7 +78,8 @@ public final class CopyThrottles {
         : policy.throttleCopies(new StageControl(context), phase.resourcesByHost().keySet());
   }
 
-  private static Phase with(Phase phase, Step step) {
+  private Phase with(Phase phase, Step step) {
+    isCopying = true;
     List<Step> steps = new ArrayList<>(phase.steps());
     steps.add(step);
     return phase.withSteps(steps);

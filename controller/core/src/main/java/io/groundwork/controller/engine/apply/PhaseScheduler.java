@@ -41,16 +41,17 @@ public final class PhaseScheduler {
     PlanContext planContext = plan.planContext();
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
     context.sessionPool().onLoss(context::handleHostLoss);
-    List<Phase> phases = new CopyThrottles(context).addTo(plan.phaseList().phases());
+    CopyThrottles throttles = new CopyThrottles(context);
+    List<Phase> phases = throttles.addTo(plan.phaseList().phases());
     Set<String> hosts = planContext.facts().keySet();
     GateDependencies gateSchedule =
         new GateDependencies(
             phases.stream().map(gateRunner::withStepsAsGates).toList(),
             hosts,
             phase -> hostsWaitingForGates(phase, planContext),
-            gateRunner::requireOpen,
+            gates -> throttles.requireOpen(gateRunner, gates),
             context.executor().threads());
-    Map<Integer, RollingRestart> rollingRestarts = rollingRestarts(phases);
+    Map<Integer, RollingRestart> rollingRestarts = rollingRestarts(phases, throttles);
     ResourceApplier resourceApplier = new ResourceApplier(context, gateRunner);
     MemberTakeover takeover = new MemberTakeover(context, gateRunner, resourceApplier);
     List<CompletableFuture<Void>> ends = new ArrayList<>();
@@ -105,13 +106,14 @@ public final class PhaseScheduler {
   }
 
   /** Returns the rolling restarts of the phases, by the index of their phase. */
-  private Map<Integer, RollingRestart> rollingRestarts(List<Phase> phases) {
+  private Map<Integer, RollingRestart> rollingRestarts(
+      List<Phase> phases, CopyThrottles throttles) {
     Map<Integer, RollingRestart> rollingRestarts = new HashMap<>();
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);
       RollingRestartPolicy policy = phase.rollingRestartPolicy();
       if (policy != null && !phase.resourcesByHost().isEmpty()) {
-        rollingRestarts.put(i, new RollingRestart(phase, policy, context, gateRunner));
+        rollingRestarts.put(i, new RollingRestart(phase, policy, context, gateRunner, throttles));
       }
     }
     return rollingRestarts;

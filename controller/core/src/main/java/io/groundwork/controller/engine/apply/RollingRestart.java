@@ -48,6 +48,7 @@ final class RollingRestart {
   private final RollingRestartPolicy rollingRestartPolicy;
   private final RunContext context;
   private final GateRunner gateRunner;
+  private final CopyThrottles throttles;
   private final Map<String, CompletableFuture<Boolean>> restartNeeded = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> turns = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> ends = new HashMap<>();
@@ -57,7 +58,9 @@ final class RollingRestart {
       Phase phase,
       RollingRestartPolicy rollingRestartPolicy,
       RunContext context,
-      GateRunner gateRunner) {
+      GateRunner gateRunner,
+      CopyThrottles throttles) {
+    this.throttles = throttles;
     this.phase = phase;
     this.rollingRestartPolicy = rollingRestartPolicy;
     this.context = context;
@@ -168,9 +171,12 @@ final class RollingRestart {
    * information about the cluster may be older than its restart.
    */
   private void checkGatesBeforeRestart(Set<String> waiting, String next) {
+    Set<String> restarted = new LinkedHashSet<>(restartNeeded.keySet());
+    restarted.removeAll(waiting);
     List<Gate> gates = phase.gates().stream().filter(gate -> !gate.writes()).toList();
     gateRunner.requireOpen(
         gates.stream().filter(g -> g.host() != null && !waiting.contains(g.host())).toList());
+    throttles.await(rollingRestartPolicy, restarted);
     gateRunner.run(rollingRestartPolicy.stepsBetweenRestarts(next));
     List<Gate> before = rollingRestartPolicy.stopGates(next);
     gateRunner.requireOpen(

@@ -3,13 +3,14 @@ package io.groundwork.controller.engine.gate;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import java.time.Duration;
 import java.util.List;
 
 /** Lets {@link GateRunner} repeat, time and report a step as it does a gate. */
-record PolledStep(Step step, NodeChanges nodeChanges) implements Gate {
+public record PolledStep(Step step, NodeChanges nodeChanges) implements Gate {
 
   @Override
   public String name() {
@@ -45,6 +46,11 @@ record PolledStep(Step step, NodeChanges nodeChanges) implements Gate {
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     return step.run(nodeChanges);
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return step.stallCauses(nodeQueries);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.groundwork.agent.topics.TopicReader;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -15,6 +16,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
 import io.groundwork.controller.component.kafka.moves.MoveProgress.Unfinished;
 import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMove;
+import io.groundwork.controller.component.kafka.partitions.LaggingReplicas;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.partitions.ReplicaSteps;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +48,14 @@ public final class ThrottledCopies implements KafkaStep {
   private final Brokers brokers;
   private final List<Integer> receivers;
   private final long bytesPerSecond;
-  private final MoveProgress progress;
+  private final RunControl run;
   private final MoveReport report;
   private final Map<String, Integer> minimums = new HashMap<>();
   private @Nullable Throttles inForce;
+  private @Nullable MoveProgress progress;
+
+  /** The partitions that Groundwork was moving before this run; null until they are known. */
+  private @Nullable Set<String> interrupted;
 
   /** The throttled replicas, and the running brokers, which are those that have a rate. */
   private record Throttles(List<PartitionMove> moves, List<Integer> running) {}
@@ -62,7 +69,7 @@ public final class ThrottledCopies implements KafkaStep {
             .toList();
     this.bytesPerSecond = rate;
     this.report = new MoveReport(run, steps);
-    this.progress = new MoveProgress(run::nanos, rate, report::note);
+    this.run = run;
   }
 
   /**
@@ -121,11 +128,19 @@ public final class ThrottledCopies implements KafkaStep {
 
   @Override
   public boolean isAdvancing() {
-    return progress.isAdvancing();
+    return progress != null && progress.isAdvancing();
+  }
+
+  @Override
+  public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+    return new LaggingReplicas(brokers, nodeQueries).causes(id -> !receivers.contains(id));
   }
 
   @Override
   public Verdict run(NodeChanges nodeChanges) {
+    if (progress == null) {
+      progress = new MoveProgress(run::nanos, bytesPerSecond, report::note);
+    }
     try {
       Answer.Layout layout = layout(nodeChanges);
       Unfinished left = Unfinished.of(copies(layout), layout);
@@ -168,14 +183,7 @@ public final class ThrottledCopies implements KafkaStep {
     List<PartitionMove> moves = new ArrayList<>(copies(layout));
     readMinimums(moves, nodeChanges);
     moves.removeIf(each -> each.from().size() < minimums.getOrDefault(each.topic(), 1));
-    List<PlannedMove> others = PartitionMover.movesInProgress(layout);
-    if (!others.isEmpty()) {
-      List<String> own = new ReplicaSteps(brokers).ownThrottles(nodeChanges).orThrow().topics();
-      others.stream()
-          .map(PlannedMove::move)
-          .filter(each -> own.contains(each.topic()))
-          .forEach(moves::add);
-    }
+    moves.addAll(interruptedMoves(layout, nodeChanges));
     Throttles wanted = new Throttles(moves, layout.brokers());
     if (!wanted.equals(inForce)) {
       Verdict set = throttleStep(moves).run(nodeChanges);
@@ -185,6 +193,26 @@ public final class ThrottledCopies implements KafkaStep {
       }
     }
     return new Verdict.Pass(Format.count(moves.size(), "partition") + " throttled");
+  }
+
+  /** They are determined before the first throttle is set, which marks further topics as ours. */
+  private List<PartitionMove> interruptedMoves(Answer.Layout layout, NodeQueries nodeQueries)
+      throws IOException {
+    List<PartitionMove> running =
+        PartitionMover.movesInProgress(layout).stream().map(PlannedMove::move).toList();
+    if (interrupted == null) {
+      List<String> own =
+          running.isEmpty()
+              ? List.of()
+              : new ReplicaSteps(brokers).ownThrottles(nodeQueries).orThrow().topics();
+      interrupted =
+          running.stream()
+              .filter(each -> own.contains(each.topic()))
+              .map(PartitionMove::toString)
+              .collect(Collectors.toSet());
+    }
+    Set<String> names = interrupted;
+    return running.stream().filter(each -> names.contains(each.toString())).toList();
   }
 
   private void readMinimums(List<PartitionMove> copies, NodeQueries nodeQueries)

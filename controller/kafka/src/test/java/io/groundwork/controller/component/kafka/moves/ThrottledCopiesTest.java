@@ -99,6 +99,19 @@ class ThrottledCopiesTest {
   }
 
   @Test
+  void aReassignmentOfOthersInTheSameTopicIsNotThrottled() {
+    FakeReplicas.Partition orders = behind("orders");
+    kafka.partition("orders", 10, "0/data", "2/data").adding = List.of(2);
+
+    Step step = begin(RATE).orElseThrow();
+    kafka.ownThrottles = new Answer.Throttled(List.of(0, 2), List.of("orders"));
+    orders.behind = List.of();
+
+    assertThat(step.run(queries)).isInstanceOf(Verdict.Pass.class);
+    assertThat(throttled()).isEmpty();
+  }
+
+  @Test
   void theMovesOfAnInterruptedRebalanceStayThrottled() {
     FakeReplicas.Partition orders = behind("orders");
     kafka.partition("moving", 10, "0/data", "2/data").adding = List.of(2);
