@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
@@ -57,7 +58,7 @@ class KubernetesUpgradeTest {
 
   private Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof NodeQuery.Connect) {
-      return new Answer.Failure("10.77.0.12: No route to host", false);
+      return new Answer.Failure("10.77.0.12: No route to host", false, SystemError.NO_ROUTE);
     }
     if (query instanceof RebootQuery.Boot) {
       return new HostAnswer.Boot("boot", "running", null);

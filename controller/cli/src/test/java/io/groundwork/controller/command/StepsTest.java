@@ -2,6 +2,7 @@ package io.groundwork.controller.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Phase;
@@ -104,6 +105,8 @@ class StepsTest extends InstallScenario {
             query ->
                 NodeQuery.ReadOnly.class.isAssignableFrom(query)
                     || NodeQuery.Trial.class.isAssignableFrom(query))
+        // It deletes only the temporary file that the same backup has written.
+        .filteredOn(query -> query != EtcdQuery.DeleteSnapshot.class)
         .extracting(Class::getSimpleName)
         .contains("Layout", "RoundTrip")
         .noneMatch(
