@@ -35,7 +35,7 @@ class ThrottledRebuildIT {
 
       RunningCommand slow = rebuild("--throttle=200kB/s");
       try {
-        slow.awaitOutput(Pattern.compile("not in full ISR: (?!.*strict).* left to copy"));
+        slow.awaitOutput(Pattern.compile("waiting: 3 partitions to copy"));
         assertThat(cluster.inSync("strict").get(0)).hasSize(3);
         assertThat(cluster.inSync("orders")).allMatch(each -> each.size() == 2);
       } finally {
