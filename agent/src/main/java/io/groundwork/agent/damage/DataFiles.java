@@ -126,7 +126,7 @@ final class DataFiles {
     }
   }
 
-  /** Does the same, but passes a file that is too large for the time that is left. */
+  /** Says what is wrong with a binary file; nothing if reading it exceeds the time limit. */
   Optional<String> problemInTime(String path, Format format) throws IOException {
     try {
       return problem(path, format);

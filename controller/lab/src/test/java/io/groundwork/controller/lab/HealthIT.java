@@ -116,7 +116,7 @@ class HealthIT {
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), heavy)) {
       for (int look = 0; look < 6; look++) {
         String status = run(0, "status");
-        // A crash of another test is told for a week.
+        // status reports a crash for a week, also one that another test has caused.
         int crashes = status.split(" crashed · ", -1).length - 1;
         assertThat(status)
             .containsPattern("(?m)^" + StatusLine.verdict(0, crashes) + "(?!, [0-9]+ warning)");

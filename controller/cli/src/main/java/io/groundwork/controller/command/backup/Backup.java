@@ -95,7 +95,7 @@ public record Backup(
     return describe(names -> String.join(", ", names));
   }
 
-  /** Returns the same lines with only the first topics and groups. */
+  /** Describes the content, and names only the first topics and groups. */
   List<String> summarize() {
     return describe(Format::shortList);
   }

@@ -109,7 +109,7 @@ public record BackupFile(Path path, Secret passphrase) {
   }
 
   /**
-   * Does the same, and passes the snapshot of etcd on, so that no plain copy lies on this machine.
+   * Reads the file and streams its snapshot of etcd, so that no plain copy lies on this machine.
    */
   public Backup read(OutputStream snapshot) {
     String name = path.toString();

@@ -70,7 +70,7 @@ record UnplannedData(RunContext context, PlanContext hosts, PhaseList install) {
         .anyMatch(each -> each instanceof Directory directory && directory.path().equals(path));
   }
 
-  /** Root follows no link, so the user is told. */
+  /** Checks whether the path is a link, and reports one: Groundwork deletes nothing behind it. */
   private boolean isLink(Host host, String path) {
     FileFact fact = hosts.facts(host).files().get(path);
     if (fact == null || !fact.type().equals("link")) {
