@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.data.DataDirectory;
@@ -32,8 +33,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks the rules that every resource type must keep (see docs/development/architecture.md) on a
@@ -295,13 +294,19 @@ class ResourceRulesTest {
         .allSatisfy(m -> assertThat(m.getParameterTypes()).containsExactly(NodeView.class));
   }
 
-  /** The rules share one machine, because preparing it takes most of the time. */
-  @ParameterizedTest
-  @MethodSource("resources")
+  @Test
   @NeedsRoot
-  void observingWritesNothingAndApplyingLeavesNoDriftOrTemporaryFiles(Resource resource)
-      throws IOException {
-    TempMachine machine = machineBefore(resource);
+  void observingWritesNothingAndApplyingLeavesNoDriftOrTemporaryFiles() throws IOException {
+    TempMachine machine = newMachine();
+    for (Resource resource : resources()) {
+      assertThatCode(() -> applyByTheRules(resource, machine))
+          .as("%s", resource)
+          .doesNotThrowAnyException();
+    }
+  }
+
+  private static void applyByTheRules(Resource resource, TempMachine machine) throws IOException {
+    machine.commands.clear();
     Map<String, String> before = machine.state();
     resource.observe(machine.view());
     assertThat(machine.state()).as("files after observing").isEqualTo(before);
@@ -316,7 +321,7 @@ class ResourceRulesTest {
     assertThat(resource.observe(machine.view())).isEqualTo(Drift.NONE);
   }
 
-  private TempMachine machineBefore(Resource resource) throws IOException {
+  private TempMachine newMachine() throws IOException {
     TempMachine machine = new TempMachine(root);
     machine.tarballs.put(Tarball.sha512(TARBALL), TARBALL);
     machine.tarballs.put(Tarball.sha512(PLAIN), PLAIN);
@@ -334,14 +339,6 @@ class ResourceRulesTest {
     machine.former.install();
     SegmentFiles.write(machine.at("/full/junk-0"), 0, 1);
     machine.put(new LogSegment("/full/junk-0", 0).file("timeindex"), "\0".repeat(24));
-    LiveNode node = machine.node();
-    for (Resource earlier : resources()) {
-      if (earlier.equals(resource)) {
-        break;
-      }
-      earlier.apply(node, earlier.observe(node));
-    }
-    machine.commands.clear();
     return machine;
   }
 

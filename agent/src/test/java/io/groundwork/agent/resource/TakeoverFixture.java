@@ -33,7 +33,9 @@ public abstract class TakeoverFixture {
   static final int KAFKA = 990;
   public static final HandBack HAND_BACK = new HandBack(UNIT);
 
-  @TempDir Path root;
+  @TempDir(factory = MemoryDirectory.class)
+  Path root;
+
   private int machines;
   public TempMachine machine;
   public FakeFormerBroker former;
