@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
@@ -137,11 +138,11 @@ public record Archive(
       }
       PathStatus seen = node.stat(path);
       if (seen == null || !seen.isDirectory()) {
-        return Drift.of("record", "the directory does not exist", "");
+        return Drift.described("record", "the directory does not exist", "");
       }
       return record.describes(node, path)
-          ? Drift.of("present", "unchanged since it was unpacked", "")
-          : Drift.of("present", "changed since it was unpacked", "kept as " + path + KEPT);
+          ? Drift.of(new Difference("present", "unchanged since it was unpacked", "").comparedBy("unchanged"))
+          : Drift.of(new Difference("present", "changed since it was unpacked", "kept as " + path + KEPT).comparedBy(path + KEPT));
     }
 
     /** Deletes the record last, so that the next run continues after an interruption. */

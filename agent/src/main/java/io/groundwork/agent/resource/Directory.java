@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
@@ -183,13 +184,13 @@ public record Directory(String path, String owner, String group, String mode, bo
       }
       if (isMount(node, path)) {
         return content && !inside(node).isEmpty()
-            ? Drift.of("content", "all files in it; the mount remains", "")
+            ? Drift.described("content", "all files in it; the mount remains", "")
             : Drift.NONE;
       }
       if (node.list(path).isEmpty()) {
         return Drift.of("present", "empty", "");
       }
-      return content ? Drift.of("present", "with all files in it", "") : Drift.NONE;
+      return content ? Drift.of(new Difference("present", "with all files in it", "").comparedBy("files")) : Drift.NONE;
     }
 
     /** Returns the content except lost+found, which belongs to the file system. */

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
@@ -36,9 +37,8 @@ public record EnabledUnit(String unit) implements Resource {
     String seen = state.enabled().isEmpty() ? state.load() : state.enabled();
     Drift.Collector drift = new Drift.Collector();
     drift.compare("enabled", ENABLED.contains(seen) ? "enabled" : seen, "enabled");
-    return drift
-        .compare("reload", state.needReload() ? "systemd has loaded an older version" : "", "")
-        .drift();
+    if (state.needReload()) { drift.add(Difference.described("reload", "systemd has loaded an older version", "")); }
+return drift.drift();
   }
 
   @Override

@@ -82,7 +82,7 @@ public record FileCopy(String path, String source, String owner) implements Reso
     @Override
     public Drift observe(NodeView node) throws IOException {
       return node.stat(path) != null && node.stat(source) != null
-          ? Drift.of("present", "copy of " + source, "")
+          ? Drift.described("present", "copy of %s", "", source)
           : Drift.NONE;
     }
 

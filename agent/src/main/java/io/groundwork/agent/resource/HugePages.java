@@ -112,7 +112,7 @@ public record HugePages(String use) implements Resource {
       }
       return isOurs(node, former)
           ? drift.compare("live", use, former).drift()
-          : drift.add(new Difference("record", "the former value " + former, "")).drift();
+          : drift.add(Difference.described("record", "the former value %s", "", former)).drift();
     }
 
     private boolean isOurs(NodeView node, String former) throws IOException {

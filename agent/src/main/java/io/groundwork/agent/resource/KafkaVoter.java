@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.KafkaQuery;
@@ -47,10 +48,9 @@ public record KafkaVoter(
   @Override
   public Drift observe(NodeView node) throws IOException {
     String present = directoryId(node);
-    return new Drift.Collector()
-        .compare(
-            "directory id", text(node, record).strip(), present.isEmpty() ? "of its disk" : present)
-        .drift();
+    String recorded = text(node, record).strip();
+if (present.isEmpty()) { return Drift.of(new Difference("directory id", recorded, "of its disk").comparedBy(recorded)); }
+return new Drift.Collector().compare("directory id", recorded, present).drift();
   }
 
   /** Returns the id of the data directory; empty while it is not formatted. */

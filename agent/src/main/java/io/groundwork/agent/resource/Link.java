@@ -77,7 +77,7 @@ public record Link(String path, String target, List<String> trial) implements Re
     public Drift observe(NodeView node) throws IOException {
       PathStatus seen = node.stat(path);
       return seen != null && seen.isLink() && node.readLink(path).equals(target)
-          ? Drift.of("present", "link to " + target, "")
+          ? Drift.described("present", "link to %s", "", target)
           : Drift.NONE;
     }
 

@@ -203,7 +203,7 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
       keys(node, record).forEach(key -> drift.compare("key " + key, "trusted", ""));
       boolean nothing = drift.drift().isEmpty();
       if (nothing && record.hasOtherEntries(removablePackages.retained().keySet(), keep)) {
-        drift.add(new Difference("record", "the installed packages", ""));
+        drift.add(Difference.described("record", "the installed packages", ""));
       }
       return drift.drift();
     }

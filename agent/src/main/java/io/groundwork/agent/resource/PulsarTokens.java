@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -65,8 +66,8 @@ public record PulsarTokens(String path, String namespace, String release, List<S
     }
     String present = present(node);
     String wanted = "tokens for " + String.join(", ", subjects);
-    String seen = present.isEmpty() ? "" : isComplete(present) ? wanted : "other tokens";
-    return drift.compare("secrets", seen, wanted).drift();
+    String seen = present.isEmpty() ? "" : "other tokens";
+return !present.isEmpty() && isComplete(present) ? Drift.NONE : Drift.of(new Difference("secrets", seen, wanted).comparedBy(present.isEmpty(), subjects));
   }
 
   /** Returns the manifest; empty if there is none, or if others may have read or changed it. */

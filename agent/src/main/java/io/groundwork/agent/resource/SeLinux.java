@@ -150,7 +150,7 @@ public record SeLinux(String mode, boolean kept) implements Resource {
       }
       return isOurs(node, former)
           ? Drift.of("mode", mode, former)
-          : Drift.of("record", "the former value " + former, "");
+          : Drift.described("record", "the former value %s", "", former);
     }
 
     private boolean isOurs(NodeView node, String former) throws IOException {

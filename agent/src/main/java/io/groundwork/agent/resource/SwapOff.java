@@ -173,7 +173,7 @@ public record SwapOff(String reason) implements Resource {
       for (Swaps.Swap swap : off(node, record)) {
         drift.compare("swap " + swap.name(), "off", "on");
       }
-      return drift.add(new Difference("record", "the former swap", "")).drift();
+      return drift.add(Difference.described("record", "the former swap", "")).drift();
     }
 
     private static List<String> masked(NodeView node, SwapRecord record) throws IOException {

@@ -143,7 +143,7 @@ public record Sysctl(String key, String value) implements Resource {
       }
       return isOurs(former, live)
           ? drift.compare("live", String.valueOf(live), former).drift()
-          : drift.add(new Difference("record", "the former value " + former, "")).drift();
+          : drift.add(Difference.described("record", "the former value %s", "", former)).drift();
     }
 
     private boolean isOurs(String former, @Nullable String live) {

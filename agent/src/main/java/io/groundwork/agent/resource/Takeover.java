@@ -65,10 +65,7 @@ public record Takeover(
     TakeoverRecord record = TakeoverRecord.read(node, target.unit());
     Drift.Collector drift = new Drift.Collector();
     if (record != null && record.progress() == TakeoverRecord.Progress.TAKEN_OVER) {
-      for (String starter : record.starters().active(node, target.unit())) {
-        drift.add(new Difference("starter", starter, "disabled"));
-      }
-      return drift.drift();
+      return new Drift(record.starters().active(node, target.unit()));
     }
     FormerMemberSearch search = new FormerMemberSearch(node);
     if (record == null) {

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -55,11 +56,14 @@ public record ZooKeeperSuperUser(String secret, String line, String group) imple
           .drift();
     }
     String known = known(node);
-    return drift
-        .compare(
-            "secret", known.isEmpty() ? "" : "generated on this node", "generated on this node")
-        .compare("line", known.isEmpty() ? "" : state(node, line(known)), "matches the secret")
-        .drift();
+    if (known.isEmpty()) { drift.add(Difference.described("secret", "", "generated on this node")); }
+PathStatus file = known.isEmpty() ? null : node.stat(line);
+if (file == null || !file.isFile()) {
+drift.add(new Difference("line", "", "matches the secret").comparedBy("missing"));
+} else if (!matches(node, file, line(known))) {
+drift.add(new Difference("line", "does not match the secret", "matches the secret").comparedBy("other"));
+}
+return drift.drift();
   }
 
   private static String seen(NodeView node, String path) throws IOException {
@@ -79,17 +83,12 @@ public record ZooKeeperSuperUser(String secret, String line, String group) imple
     return text.matches("[0-9a-f]{" + DIGITS + "}") ? text : "";
   }
 
-  private String state(NodeView node, byte[] wanted) throws IOException {
-    PathStatus pathStatus = node.stat(line);
-    if (pathStatus == null || !pathStatus.isFile()) {
-      return "";
-    }
-    boolean ours =
+  private boolean matches(NodeView node, PathStatus pathStatus, byte[] wanted) throws IOException {
+return 
         pathStatus.uid() == 0
             && pathStatus.mode() == 0640
             && Ownership.groupOf(node, pathStatus).equals(group)
             && MessageDigest.isEqual(node.read(line, wanted.length + 1), wanted);
-    return ours ? "matches the secret" : "does not match the secret";
   }
 
   /**

@@ -75,8 +75,8 @@ final class IncomingArchives implements ArchiveFetcher {
     try {
       return downloader.open(download, progress);
     } catch (IOException e) {
-      throw new IOException(
-          "cannot download " + download.source() + ": " + HttpErrors.HOST.of(e), e);
+      // The diagnosis knows this failure by the tag before the URL.
+throw new IOException("download-failed: " + download.source() + ": " + HttpErrors.HOST.of(e), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource.archive;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -54,7 +55,7 @@ public record ArchiveRecord(String source, String fingerprint) {
     ArchiveRecord record = of(node, path);
     Drift drift;
     if (record == null) {
-      drift = Drift.of("content", foreign, name);
+      drift = Drift.of(new Difference("content", foreign, name).comparedBy(name));
     } else if (!record.source().equals(source)) {
       drift = Drift.of("content", record.source(), source);
     } else {

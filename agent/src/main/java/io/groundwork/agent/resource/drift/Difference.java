@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *     the JSON output and of saved plans, and never changes
  * @param seen the value on the node, with secrets masked; empty if there is none
  * @param wanted the value that the resource requires, with secrets masked
- * @param values those that the texts of a described difference name
+ * @param values what a saved plan compares in place of sides that are words
  */
 public record Difference(
     String what,
@@ -70,7 +70,12 @@ public record Difference(
     return new Difference(what, "unknown: " + why, wanted, Kind.UNANSWERED);
   }
 
-  public boolean couldNotBeRead() {
+  /** Returns this difference with the values that its words stand for. */
+public Difference comparedBy(Object... meant) {
+return new Difference(what, seen, wanted, kind, Stream.of(meant).map(String::valueOf).toList());
+}
+
+public boolean couldNotBeRead() {
     return kind == Kind.UNANSWERED || kind == Kind.NOT_RUNNING;
   }
 
@@ -80,7 +85,8 @@ public record Difference(
   }
 
   private List<String> compared() {
-    return switch (kind) {
+    if (!values.isEmpty()) { return values; }
+return switch (kind) {
       case VALUES -> List.of(seen, wanted);
       case DESCRIBED, REMARK -> values;
       case REMOVAL -> List.of(seen);

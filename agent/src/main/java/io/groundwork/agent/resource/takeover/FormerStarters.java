@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource.takeover;
 
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.former.FormerStarter.SupervisorProgram;
@@ -121,23 +122,25 @@ public record FormerStarters(
   }
 
   /** Returns the starters that are in effect although Groundwork's unit has taken over. */
-  public List<String> active(NodeView node, String ours) throws IOException {
-    List<String> active = new ArrayList<>();
+  public List<Difference> active(NodeView node, String ours) throws IOException { List<Difference> active = new ArrayList<>();
     for (String unit : units) {
       if (!unit.equals(ours) && node.stat(dropIn(unit, ours)) == null) {
-        active.add("the unit " + unit);
+        active.add(disabled("the unit " + unit, unit));
       }
     }
     for (StartLine line : lines) {
       if (line.isActive(node)) {
-        active.add("a line of " + line.file());
+        active.add(disabled("a line of " + line.file(), line.file()));
       }
     }
     if (supervisor != null && supervisor.isEnabled(node, ours)) {
-      active.add(supervisor.program().description());
+      active.add(disabled(supervisor.program().description(), supervisor.program().id()));
     }
-    return active.stream().distinct().toList();
-  }
+    return active.stream().distinct().toList(); }
+
+/** Returns the change that disables a starter. */
+public static Difference disabled(String description, String name) {
+return new Difference("starter", description, "disabled").comparedBy(name); }
 
   /**
    * Switches all starters off. Supervisor stops its program; the units keep running.

@@ -37,13 +37,13 @@ class InstalledHostsTest extends HostRecordScenario {
     return copy(host).hosts().stream().map(InstalledHost::name).toList();
   }
 
-  private void everyAddressRefusesConnections() {
+  private void connectionsFailWith(SystemError error) {
     for (FakeSession node : hosts.run.nodes.values()) {
       Function<NodeQuery<?>, Answer> own = node.answers;
       node.answers =
           query ->
               query instanceof NodeQuery.Connect to && !to.host().equals("c.test")
-                  ? new Answer.Failure("Connection refused", false, SystemError.REFUSED)
+                  ? new Answer.Failure("in any words", false, error)
                   : own.apply(query);
     }
   }
@@ -208,7 +208,7 @@ class InstalledHostsTest extends HostRecordScenario {
   @EnumSource(names = {"RESET", "REBUILD", "REMOVE_DEAD_HOST"})
   void aHostThatRefusesConnectionsIsNotLost(ChangingCommand command) {
     hosts.recordHosts("a", "b", "c", "d");
-    everyAddressRefusesConnections();
+    connectionsFailWith(SystemError.REFUSED);
 
     hosts.run(command);
 
@@ -217,7 +217,19 @@ class InstalledHostsTest extends HostRecordScenario {
   }
 
   @Test
-  void aHostThatServesIsNotRemovedWhileALostOneIsLeftOut() {
+void aHostIsNotLostUntilAnUnknownErrorHasBecomeSilence() {
+hosts.recordHosts("a", "b", "c", "d");
+connectionsFailWith(SystemError.OTHER);
+hosts.run(ChangingCommand.REBUILD);
+assertThat(hosts.errors()).singleElement().asString().contains("Correct that on this host");
+assertThat(hosts.applied).isEmpty();
+
+connectionsFailWith(SystemError.NO_ANSWER);
+hosts.run(ChangingCommand.REBUILD);
+assertThat(hosts.errors()).isEmpty();
+}
+
+@Test void aHostThatServesIsNotRemovedWhileALostOneIsLeftOut() {
     hosts.recordHosts("a", "b", "c", "d");
 
     hosts.run(ChangingCommand.REMOVE_HOST);
@@ -229,7 +241,7 @@ class InstalledHostsTest extends HostRecordScenario {
   @ValueSource(booleans = {false, true})
   void aMachineThatHasComeBackIsResetAloneOnceItsServicesAreDisabled(boolean isEnabled) {
     hosts.recordHosts("a", "b", "c");
-    everyAddressRefusesConnections();
+    connectionsFailWith(SystemError.REFUSED);
     hosts.run.edits.put("/hosts", "{c: {address: c.test, roles: [runtime, keeper, broker]}}");
     if (isEnabled) {
       hosts.node("c").facts.link(ServiceUnit.enabledLink("keeper.service"));

@@ -11,8 +11,7 @@ public final class FailureCause {
       Set.of(
           "unit-stopped",
           "data-guard-closed",
-          "data-guard-held",
-          "data-guard-log-lost",
+          
           "file-system-full",
           "killed-for-memory",
           "threads-exhausted",

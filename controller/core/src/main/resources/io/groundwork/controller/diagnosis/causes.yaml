@@ -7,7 +7,8 @@
 # messages: add a row for each wording. In a log, only the first error and the lines before it count, except
 # for the rows that FailureCause names as decisive. 'while' names the symptom, and its subject, that the host
 # must still show (PresentState.Symptom): otherwise the message does not count as the cause. 'sign' names what
-# Groundwork has seen itself (Sign.Kind). Such a row needs no pattern, and inserts the sign's values.
+# Groundwork has seen itself (Sign.Kind). Such a row needs no pattern, and inserts the sign's values. In a message
+# of Groundwork, a pattern finds only the tag that begins it, such as 'data-gone:', and none of its words.
 
 # --- What the node itself records, whatever the software said ---
 
@@ -22,19 +23,9 @@
   next: Find out who stopped it and why. To start it again, run 'groundwork install', or 'systemctl start ${unit}' on the host if it is a part of Kubernetes.
 
 - name: data-guard-closed
-  pattern: '^data-gone: (?<what>[^\n]+?)\. Mount the disk'
+  pattern: '^data-gone: (?<what>[^\n]+?)(?:\. |$)'
   means: "Groundwork's data guard keeps the service from starting without its data: ${what}"
-  next: If a disk is not mounted, mount it. Otherwise 'groundwork plan' says how to bring the data back, or to give it up.
-
-- name: data-guard-held
-  pattern: '^data-gone: (?<what>[^\n]+?)\. When all files are back'
-  means: "Groundwork's data guard keeps the service down until its data has been compared: ${what}"
-  next: When all files are back, run 'groundwork start --limit HOST'.
-
-- name: data-guard-log-lost
-  pattern: '^data-gone: (?<what>[^\n]+?)\. Run groundwork (?:status|plan)'
-  means: "Groundwork's data guard keeps a member from voting without its log: ${what}"
-  next: Put the log back, and run 'groundwork start --limit HOST'. If it is lost, run 'groundwork rebuild --host HOST'.
+  next: Mount the disk or put the files back, then run 'groundwork start --limit HOST'. If they are lost, 'groundwork plan' says how to bring the data back, or to give it up.
 
 - name: file-system-full
   sign: FILE_SYSTEM_FULL
@@ -43,7 +34,7 @@
   lasts: true
 
 - name: download-failed
-  pattern: 'cannot download (?<url>https?://\S+): '
+  pattern: 'download-failed: (?<url>https?://\S+): '
   means: the host got no intact copy of ${url}, and has unpacked nothing of it
   next: "Check the file on the server and the host's network, then run Groundwork again. With 'download: here', your machine sends the archive."
 

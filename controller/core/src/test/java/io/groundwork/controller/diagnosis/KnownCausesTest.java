@@ -1,5 +1,6 @@
 package io.groundwork.controller.diagnosis;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.Sign;
@@ -42,8 +43,16 @@ class KnownCausesTest {
         .contains("unit-command-before-start");
   }
 
-  @Test
-  void namesAreUnique() {
+  @ParameterizedTest
+@ValueSource(strings = {"", ".", ". Do anything.", "\nkafka.service: Failed"})
+void theDataGuardIsRecognizedByItsTagInAnyWords(String rest) {
+RecognizedCause found = KnownCauses.builtIn().find("data-gone: log.1 fehlt" + rest).orElseThrow();
+
+assertThat(found.name()).isEqualTo("data-guard-closed");
+assertThat(found.meaning()).endsWith(": log.1 fehlt");
+}
+
+@Test void namesAreUnique() {
     assertThat(names()).doesNotHaveDuplicates();
   }
 

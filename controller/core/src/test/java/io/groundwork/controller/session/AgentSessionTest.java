@@ -125,7 +125,7 @@ class AgentSessionTest {
 
       assertThat(fetched(session, digest))
           .isEqualTo(
-              "failed: cannot download " + url + ": the server responded with 404 Not Found");
+              "failed: download-failed: " + url + ": the server responded with 404 Not Found");
       mirror.files.put("/a.tgz", bytes);
       assertThat(fetched(session, digest)).isEqualTo(bytes.length + " bytes");
       assertThat(progress).isSorted().endsWith((long) bytes.length);

@@ -1,5 +1,9 @@
 package io.groundwork.controller.engine.review;
 
+import org.jspecify.annotations.Nullable;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.QueryResult;
+import java.util.Optional;
 import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
@@ -47,7 +51,7 @@ final class UnlistedHosts {
 
   private final RunContext context;
   private final ChangingCommand command;
-  private final Map<String, Boolean> answering = new HashMap<>();
+  private final Map<String, Optional<QueryResult<Answer.Text>>> replies = new HashMap<>();
   private final Set<String> question = new LinkedHashSet<>();
 
   UnlistedHosts(RunContext context, ChangingCommand command) {
@@ -90,9 +94,14 @@ final class UnlistedHosts {
     if (command == ChangingCommand.RESET && isTakenOutOfService(hosts)) {
       return accepted(seen, "only this machine is reset, whose services are disabled", restore);
     }
-    if (FOR_OUTAGES.contains(command) && !answers(hosts, host)) {
-      return accepted(seen, host.address() + " does not answer, so it counts as lost", restore);
-    }
+    if (FOR_OUTAGES.contains(command)) {
+QueryResult<?> reply = reply(hosts, host);
+if (reply == null) {
+return accepted(seen, host.address() + " does not answer, so it counts as lost", restore);
+} else if (!isOfMachine(reply)) {
+return undecided(hosts, seen, reply, restore);
+}
+}
     return Finding.error(
         null,
         InstalledCheck.CHECK,
@@ -110,15 +119,24 @@ final class UnlistedHosts {
             + ", the inventory has "
             + listed.address();
     String restore = "Restore this below hosts: " + installed.inventoryLine();
-    return answers(hosts, installed)
+    QueryResult<?> reply = reply(hosts, installed);
+if (reply == null) {
+return accepted(seen, installed.address() + " does not answer", restore);
+}
+return isOfMachine(reply)
         ? Finding.error(
             null,
             InstalledCheck.CHECK,
             seen,
             "a machine answers there, so the host may not be lost",
             restore + ". If another machine has that address now, switch it off meanwhile.")
-        : accepted(seen, installed.address() + " does not answer", restore);
-  }
+        : undecided(hosts, seen, reply, restore);
+}
+
+private Finding undecided(PlanContext hosts, String seen, QueryResult<?> reply, String restore) {
+return Finding.error(asker(hosts).name(), InstalledCheck.CHECK, seen, "cannot determine whether that machine answers: " + reply.why(),
+"Correct that on this host, for example with a route or a line in /etc/hosts, and run the command again. If the machine is not lost: " + restore);
+}
 
   /** Returns the sentences for the question. */
   List<String> question() {
@@ -143,7 +161,12 @@ final class UnlistedHosts {
   }
 
   /** A refused connection is an answer: a machine that is off does not refuse. */
-  private boolean answers(PlanContext hosts, InstalledHost host) {
+  private static boolean isOfMachine(QueryResult<?> reply) {
+return reply.isAnswered() || reply.error() == SystemError.REFUSED;
+}
+
+/** Returns the first result of a connection that is not silence; null if all ports are silent. */
+private @Nullable QueryResult<?> reply(PlanContext hosts, InstalledHost host) {
     Host asker = asker(hosts);
     Stream<Integer> ports =
         Stream.concat(
@@ -152,14 +175,14 @@ final class UnlistedHosts {
                     : host)
                 .ports(),
             Stream.of(SSH_PORT, asker.ssh().portOrDefault()));
-    return answering.computeIfAbsent(
+    return replies.computeIfAbsent(
         host.address(),
         address ->
             ports
                 .distinct()
                 .map(port -> new NodeQuery.Connect(address, port, CONNECT_MILLIS))
                 .map(query -> context.sessionPool().ask(asker.name(), query))
-                .anyMatch(answer -> answer.isAnswered() || answer.error() == SystemError.REFUSED));
+                .filter(reply -> !reply.error().isSilence()).findFirst()).orElse(null);
   }
 
   /**

@@ -93,12 +93,10 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
     }
     if (has(ClientLogin.OAUTH)) {
       OAuthSettings oauth = provider().settings();
-      KafkaProcess process =
-          KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host()));
       lines.put(PREFIX + "oauth.issuer", oauth.issuer());
       lines.put(PREFIX + "oauth.audience", oauth.audience());
       lines.put(PREFIX + "oauth.claim", oauth.nameClaim());
-      lines.put(KEYS, process.tmp() + KEYS_FILE);
+      lines.put(KEYS, keysFile());
       if (!oauth.requiredIssuer().equals(oauth.issuer())) {
         lines.put(PREFIX + "oauth.token.issuer", oauth.requiredIssuer());
       }
@@ -204,4 +202,8 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
         ? others
         : others + ":" + LoginJar.of(planContext.inventory()).file().path();
   }
+
+String keysFile() {
+return KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host())).tmp() + KEYS_FILE;
+}
 }

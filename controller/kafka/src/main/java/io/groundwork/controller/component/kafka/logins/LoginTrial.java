@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.kafka.logins;
 
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.LoginQuery.SaslListener;
@@ -27,8 +29,6 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     implements TrialGate {
   private static final int LOGIN_MILLIS = 20_000;
 
-  /** How a broker without keys refuses every token. */
-  private static final String NO_KEYS = "has no keys";
 
   @Override
   public String name() {
@@ -76,18 +76,18 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
                 oauth.audience(),
                 oauth.nameClaim(),
                 LOGIN_MILLIS)),
-        refusal -> realToken(refusal, nodeTrials));
+        refusal -> realToken( nodeTrials));
   }
 
-  private Verdict realToken(Answer.Text refusal, NodeTrials nodeTrials) {
+  private Verdict realToken( NodeTrials nodeTrials) {
     OAuthSettings oauth = logins.provider().settings();
     String refused = "an unsigned and a foreign token are refused; ";
     ProviderAnswers provider = new ProviderAnswers(logins);
     Verdict keys = provider.check(nodeTrials);
     if (!(keys instanceof Verdict.Pass)) {
       return untried(refused + "no real one was tried: " + keys.why());
-    } else if (refusal.text().contains(NO_KEYS)) {
-      return new Verdict.NotYet("the host reaches the provider, but " + refusal.text());
+    } else if (hasNoKeys(nodeTrials)) {
+      return new Verdict.NotYet("the host reaches the provider, but the broker has none of its keys");
     }
     Verdict issuer = provider.checkIssuer(nodeTrials);
     if (!(issuer instanceof Verdict.Pass)) {
@@ -114,7 +114,13 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
         proof -> new Verdict.Pass(refused + proof.text()));
   }
 
-  private Verdict ticket(NodeTrials nodeTrials) {
+  /** A broker without keys refuses every token, so its refusal of forged ones proves nothing. */
+private boolean hasNoKeys(NodeTrials nodeTrials) {
+return nodeTrials.ask(host(), new NodeQuery.ConfigurationText(logins.keysFile(), LOGIN_MILLIS))
+.matches(file -> "0".equals(StartedProperties.parse(file.text()).get("count")));
+}
+
+private Verdict ticket(NodeTrials nodeTrials) {
     KerberosChecks checks = new KerberosChecks(logins);
     LoginQuery.ServiceKey key = logins.realm().key(listener);
     try {
