@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
@@ -9,6 +8,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.FileSystemSpace;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.archive.ArchiveRecord;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.ParentDirectories;
 import io.groundwork.agent.resource.files.TreeRemoval;
@@ -141,8 +141,12 @@ public record Archive(
         return Drift.described("record", "the directory does not exist", "");
       }
       return record.describes(node, path)
-          ? Drift.of(new Difference("present", "unchanged since it was unpacked", "").comparedBy("unchanged"))
-          : Drift.of(new Difference("present", "changed since it was unpacked", "kept as " + path + KEPT).comparedBy(path + KEPT));
+          ? Drift.of(
+              new Difference("present", "unchanged since it was unpacked", "")
+                  .comparedBy("unchanged"))
+          : Drift.of(
+              new Difference("present", "changed since it was unpacked", "kept as " + path + KEPT)
+                  .comparedBy(path + KEPT));
     }
 
     /** Deletes the record last, so that the next run continues after an interruption. */

@@ -162,7 +162,9 @@ public record ConditionalCommand(
 
     @Override
     public Drift observe(NodeView node) throws IOException {
-      return command.missing(node).isEmpty() ? Drift.described("present", "has run", "") : Drift.NONE;
+      return command.missing(node).isEmpty()
+          ? Drift.described("present", "has run", "")
+          : Drift.NONE;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.FileModes;
 import io.groundwork.agent.resource.files.Ownership;
@@ -190,7 +190,9 @@ public record Directory(String path, String owner, String group, String mode, bo
       if (node.list(path).isEmpty()) {
         return Drift.of("present", "empty", "");
       }
-      return content ? Drift.of(new Difference("present", "with all files in it", "").comparedBy("files")) : Drift.NONE;
+      return content
+          ? Drift.of(new Difference("present", "with all files in it", "").comparedBy("files"))
+          : Drift.NONE;
     }
 
     /** Returns the content except lost+found, which belongs to the file system. */

@@ -1,10 +1,10 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
@@ -37,8 +37,10 @@ public record EnabledUnit(String unit) implements Resource {
     String seen = state.enabled().isEmpty() ? state.load() : state.enabled();
     Drift.Collector drift = new Drift.Collector();
     drift.compare("enabled", ENABLED.contains(seen) ? "enabled" : seen, "enabled");
-    if (state.needReload()) { drift.add(Difference.described("reload", "systemd has loaded an older version", "")); }
-return drift.drift();
+    if (state.needReload()) {
+      drift.add(Difference.described("reload", "systemd has loaded an older version", ""));
+    }
+    return drift.drift();
   }
 
   @Override

@@ -161,11 +161,16 @@ public record File(
         return Drift.NONE;
       }
       if (isAsWritten(node, seen)) {
-        return Drift.of(new Difference("present", "unchanged since Groundwork wrote it", "").comparedBy("unchanged"));
+        return Drift.of(
+            new Difference("present", "unchanged since Groundwork wrote it", "")
+                .comparedBy("unchanged"));
       }
       String beginning = new String(node.read(path, BEGINNING), StandardCharsets.UTF_8);
       return beginning.contains(MARK)
-          ? Drift.of(new Difference("present", "changed since Groundwork wrote it", "kept as " + path + KEPT).comparedBy(path + KEPT))
+          ? Drift.of(
+              new Difference(
+                      "present", "changed since Groundwork wrote it", "kept as " + path + KEPT)
+                  .comparedBy(path + KEPT))
           : Drift.NONE;
     }
 

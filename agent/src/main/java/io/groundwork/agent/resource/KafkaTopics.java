@@ -125,7 +125,12 @@ public record KafkaTopics(
       return all;
     }
     if (state == null) {
-      all.add(new Difference(change.name(), "missing", describe(change)).comparedBy(String.valueOf(change.partitions()), String.valueOf(change.replicas()), new TreeMap<>(change.settings())));
+      all.add(
+          new Difference(change.name(), "missing", describe(change))
+              .comparedBy(
+                  String.valueOf(change.partitions()),
+                  String.valueOf(change.replicas()),
+                  new TreeMap<>(change.settings())));
       return all;
     }
     if (change.partitions() != null) {

@@ -1,9 +1,9 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
@@ -49,8 +49,10 @@ public record KafkaVoter(
   public Drift observe(NodeView node) throws IOException {
     String present = directoryId(node);
     String recorded = text(node, record).strip();
-if (present.isEmpty()) { return Drift.of(new Difference("directory id", recorded, "of its disk").comparedBy(recorded)); }
-return new Drift.Collector().compare("directory id", recorded, present).drift();
+    if (present.isEmpty()) {
+      return Drift.of(new Difference("directory id", recorded, "of its disk").comparedBy(recorded));
+    }
+    return new Drift.Collector().compare("directory id", recorded, present).drift();
   }
 
   /** Returns the id of the data directory; empty while it is not formatted. */

@@ -69,7 +69,9 @@ public record KubernetesNodeLabels(
     if (!found.isAnswered()) {
       return record().isEmpty()
           ? Drift.NONE
-          : Drift.of(Difference.unanswered("labels", found.why(), "labels and taints of " + node).comparedBy(node));
+          : Drift.of(
+              Difference.unanswered("labels", found.why(), "labels and taints of " + node)
+                  .comparedBy(node));
     }
     return found
         .answer()

@@ -74,7 +74,9 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     if (!result.isAnswered()) {
       return NEW_NAMESPACE.matcher(result.why()).find()
           ? Drift.described("namespace", "missing", "present, with these objects")
-          : Drift.of(Difference.unanswered(UNKNOWN, result.why(), "as in the manifest").comparedBy("manifest"));
+          : Drift.of(
+              Difference.unanswered(UNKNOWN, result.why(), "as in the manifest")
+                  .comparedBy("manifest"));
     }
     Drift.Collector drift = new Drift.Collector();
     result.answer().byObject().forEach((object, diff) -> drift.add(difference(object, diff)));

@@ -1,11 +1,11 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,9 @@ public record PulsarTokens(String path, String namespace, String release, List<S
     String present = present(node);
     String wanted = "tokens for " + String.join(", ", subjects);
     String seen = present.isEmpty() ? "" : "other tokens";
-return !present.isEmpty() && isComplete(present) ? Drift.NONE : Drift.of(new Difference("secrets", seen, wanted).comparedBy(present.isEmpty(), subjects));
+    return !present.isEmpty() && isComplete(present)
+        ? Drift.NONE
+        : Drift.of(new Difference("secrets", seen, wanted).comparedBy(present.isEmpty(), subjects));
   }
 
   /** Returns the manifest; empty if there is none, or if others may have read or changed it. */

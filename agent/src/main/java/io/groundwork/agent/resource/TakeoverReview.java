@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.takeover.FormerStarters;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.node.NodeView;
@@ -12,6 +11,7 @@ import io.groundwork.agent.resource.files.DirectoryMove;
 import io.groundwork.agent.resource.takeover.DataOwner;
 import io.groundwork.agent.resource.takeover.FormerData;
 import io.groundwork.agent.resource.takeover.FormerNames;
+import io.groundwork.agent.resource.takeover.FormerStarters;
 import io.groundwork.agent.resource.takeover.SharedDataCheck;
 import io.groundwork.agent.resource.takeover.TakeoverRecord;
 import io.groundwork.agent.takeover.DataPlace;
@@ -45,10 +45,17 @@ final class TakeoverReview {
     drift.add(running(process));
     for (FormerStarter starter : process.starters()) {
       if (starter instanceof FormerStarter.SupervisorProgram program) {
-        drift.add(new Difference("starter", starter.description(), effect(program)).comparedBy(program.id(), program.file(), program.stopSeconds(), program.isAlone()));
-} else if (starter instanceof FormerStarter.SystemdUnit unit) { drift.add(FormerStarters.disabled(unit.description(), unit.name()));
-} else if (starter instanceof FormerStarter.InitScript script) { drift.add(FormerStarters.disabled(script.description(), script.path()));
-} else if (starter instanceof FormerStarter.Line line) { drift.add(FormerStarters.disabled(line.description(), line.file() + ":" + line.number())); }
+        drift.add(
+            new Difference("starter", starter.description(), effect(program))
+                .comparedBy(
+                    program.id(), program.file(), program.stopSeconds(), program.isAlone()));
+      } else if (starter instanceof FormerStarter.SystemdUnit unit) {
+        drift.add(FormerStarters.disabled(unit.description(), unit.name()));
+      } else if (starter instanceof FormerStarter.InitScript script) {
+        drift.add(FormerStarters.disabled(script.description(), script.path()));
+      } else if (starter instanceof FormerStarter.Line line) {
+        drift.add(FormerStarters.disabled(line.description(), line.file() + ":" + line.number()));
+      }
     }
     FormerStarter.SystemdUnit unit = process.unit();
     if (unit != null && !unit.ownSettings().isEmpty()) {

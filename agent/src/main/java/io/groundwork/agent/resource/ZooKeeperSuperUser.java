@@ -1,9 +1,9 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.Ownership;
 import io.groundwork.agent.store.RecordStore;
@@ -56,14 +56,18 @@ public record ZooKeeperSuperUser(String secret, String line, String group) imple
           .drift();
     }
     String known = known(node);
-    if (known.isEmpty()) { drift.add(Difference.described("secret", "", "generated on this node")); }
-PathStatus file = known.isEmpty() ? null : node.stat(line);
-if (file == null || !file.isFile()) {
-drift.add(new Difference("line", "", "matches the secret").comparedBy("missing"));
-} else if (!matches(node, file, line(known))) {
-drift.add(new Difference("line", "does not match the secret", "matches the secret").comparedBy("other"));
-}
-return drift.drift();
+    if (known.isEmpty()) {
+      drift.add(Difference.described("secret", "", "generated on this node"));
+    }
+    PathStatus file = known.isEmpty() ? null : node.stat(line);
+    if (file == null || !file.isFile()) {
+      drift.add(new Difference("line", "", "matches the secret").comparedBy("missing"));
+    } else if (!matches(node, file, line(known))) {
+      drift.add(
+          new Difference("line", "does not match the secret", "matches the secret")
+              .comparedBy("other"));
+    }
+    return drift.drift();
   }
 
   private static String seen(NodeView node, String path) throws IOException {
@@ -84,11 +88,10 @@ return drift.drift();
   }
 
   private boolean matches(NodeView node, PathStatus pathStatus, byte[] wanted) throws IOException {
-return 
-        pathStatus.uid() == 0
-            && pathStatus.mode() == 0640
-            && Ownership.groupOf(node, pathStatus).equals(group)
-            && MessageDigest.isEqual(node.read(line, wanted.length + 1), wanted);
+    return pathStatus.uid() == 0
+        && pathStatus.mode() == 0640
+        && Ownership.groupOf(node, pathStatus).equals(group)
+        && MessageDigest.isEqual(node.read(line, wanted.length + 1), wanted);
   }
 
   /**

@@ -76,7 +76,8 @@ final class IncomingArchives implements ArchiveFetcher {
       return downloader.open(download, progress);
     } catch (IOException e) {
       // The diagnosis knows this failure by the tag before the URL.
-throw new IOException("download-failed: " + download.source() + ": " + HttpErrors.HOST.of(e), e);
+      throw new IOException(
+          "download-failed: " + download.source() + ": " + HttpErrors.HOST.of(e), e);
     }
   }
 

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -14,12 +15,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.InstalledValues;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.SessionPool;
 import io.groundwork.controller.engine.apply.PhaseScheduler;
 import io.groundwork.controller.engine.apply.StageRunner;
 import java.io.PrintStream;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,9 +107,6 @@ class ImportRulesTest {
             .haveFullyQualifiedName(classes.that(simpleName(record)).iterator().next().getName()));
   }
 
-  /**
-   * A product reads its own started files. Status shows the version in them, and checks nothing.
-   */
   @Test
   void theEngineAndTheCommandsAskTheInstalledClusterWhatWasStarted() {
     assertRule(
@@ -116,14 +114,34 @@ class ImportRulesTest {
             .that()
             .resideInAnyPackage(
                 "io.groundwork.controller.engine..", "io.groundwork.controller.command..")
-            .and()
-            .doNotHaveSimpleName("ServiceStates")
             .should()
-            .callMethod(ServiceStartRecord.class, "of", Facts.class, String.class)
-            .orShould()
             .callMethod(InstalledValues.class, "installedDirectories", Facts.class)
             .orShould()
             .callMethod(InstalledValues.class, "installedSettings", Facts.class));
+  }
+
+  /**
+   * Without its path, no check can read a record. The compiler copies constants into the classes
+   * that use them, so this rule reads the sources.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    // They write the copies, delete them, or look only for their folder.
+    "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan NfsVersions BootstrapScripts RetiringControllers TakeoverChecks",
+    // They request the copies, read the keys and the stage of TLS, or ask again during a run.
+    "ServiceStartRecord.(path|copyPath|request), GatherFacts StartedProperties EncryptedServices HostIdentity StartedKeys ZooKeeperListeners HandBackValues ListenersTrusted",
+    "Kubernetes(Member|Certificates).STARTED|UpgradeRecord.(PATH|parse), ClusterUpgrade",
+    "(CredentialRecord|RetiredKeys).(PATH|REQUEST), SecurityComponent CredentialChange"
+  })
+  void productsAskTheInstalledClusterInsteadOfTheRecords(String path, String users) {
+    Pattern use = Pattern.compile("(" + path + ")\\b");
+    assertThat(
+            MainSources.ALL.entrySet().stream()
+                .filter(file -> file.getKey().startsWith("../controller"))
+                .filter(file -> !file.getKey().getParent().endsWith("shared/installed"))
+                .filter(file -> use.matcher(file.getValue()).find())
+                .map(file -> file.getKey().getFileName().toString().replace(".java", "")))
+        .containsExactlyInAnyOrder(users.split(" ", -1));
   }
 
   @Test

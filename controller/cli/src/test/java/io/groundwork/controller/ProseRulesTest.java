@@ -2,8 +2,6 @@ package io.groundwork.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -51,22 +48,11 @@ class ProseRulesTest {
           "no such file",
           "not found");
 
-  private static final Map<Path, String> SOURCES = new HashMap<>();
+  private static final Map<Path, String> SOURCES = new HashMap<>(MainSources.ALL);
 
   @BeforeAll
-  static void readSources() throws IOException {
-    for (String module :
-        "inventory agent agent/probe controller/core controller/kafka controller/connect controller/kubernetes controller/cli"
-            .split(" ", -1)) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
-        for (Path file :
-            files.filter(each -> each.toString().matches(".*[.](java|jte)")).toList()) {
-          if (!file.endsWith("ReleasedPlans.java")) {
-            SOURCES.put(file, Files.readString(file));
-          }
-        }
-      }
-    }
+  static void leaveOutTheReaderOfReleasedPlans() {
+    SOURCES.keySet().removeIf(file -> file.endsWith("ReleasedPlans.java"));
   }
 
   @Test

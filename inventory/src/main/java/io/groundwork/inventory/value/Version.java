@@ -4,6 +4,7 @@ import io.groundwork.inventory.ValueFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A version: numbers separated by dots, with an optional suffix: 3.10.0, 3.9.1-rc1, 17.0.9+9.
@@ -48,6 +49,20 @@ public final class Version implements Comparable<Version> {
     return new Version(text, List.copyOf(numbers), suffix(text, at));
   }
 
+  /** Parses a version that a host has shown; null if the text is none. */
+  public static @Nullable Version tryParse(String text) {
+    try {
+      return parse(text);
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** Returns the major and minor version: 3.9 for 3.9.2, and also for 3.9-IV0. */
+  public Version majorMinor() {
+    return parse(number(0) + "." + number(1));
+  }
+
   /** Returns a version without the v that tags of releases have before it: v1.34.1. */
   public static String withoutPrefix(String text) {
     boolean hasPrefix = (text.startsWith("v") || text.startsWith("V")) && digits(text, 1) > 1;
@@ -87,7 +102,7 @@ public final class Version implements Comparable<Version> {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof Version version && compareTo(version) == 0;
   }
 

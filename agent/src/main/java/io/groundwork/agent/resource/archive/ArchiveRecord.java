@@ -1,9 +1,9 @@
 package io.groundwork.agent.resource.archive;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.store.RecordKind;

@@ -71,11 +71,11 @@ public record Difference(
   }
 
   /** Returns this difference with the values that its words stand for. */
-public Difference comparedBy(Object... meant) {
-return new Difference(what, seen, wanted, kind, Stream.of(meant).map(String::valueOf).toList());
-}
+  public Difference comparedBy(Object... meant) {
+    return new Difference(what, seen, wanted, kind, Stream.of(meant).map(String::valueOf).toList());
+  }
 
-public boolean couldNotBeRead() {
+  public boolean couldNotBeRead() {
     return kind == Kind.UNANSWERED || kind == Kind.NOT_RUNNING;
   }
 
@@ -85,8 +85,10 @@ public boolean couldNotBeRead() {
   }
 
   private List<String> compared() {
-    if (!values.isEmpty()) { return values; }
-return switch (kind) {
+    if (!values.isEmpty()) {
+      return values;
+    }
+    return switch (kind) {
       case VALUES -> List.of(seen, wanted);
       case DESCRIBED, REMARK -> values;
       case REMOVAL -> List.of(seen);

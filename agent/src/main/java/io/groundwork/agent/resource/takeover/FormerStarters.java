@@ -1,12 +1,12 @@
 package io.groundwork.agent.resource.takeover;
 
-import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.former.FormerStarter.SupervisorProgram;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.files.ParentDirectories;
 import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.resource.system.Systemctl;
@@ -122,7 +122,8 @@ public record FormerStarters(
   }
 
   /** Returns the starters that are in effect although Groundwork's unit has taken over. */
-  public List<Difference> active(NodeView node, String ours) throws IOException { List<Difference> active = new ArrayList<>();
+  public List<Difference> active(NodeView node, String ours) throws IOException {
+    List<Difference> active = new ArrayList<>();
     for (String unit : units) {
       if (!unit.equals(ours) && node.stat(dropIn(unit, ours)) == null) {
         active.add(disabled("the unit " + unit, unit));
@@ -136,11 +137,13 @@ public record FormerStarters(
     if (supervisor != null && supervisor.isEnabled(node, ours)) {
       active.add(disabled(supervisor.program().description(), supervisor.program().id()));
     }
-    return active.stream().distinct().toList(); }
+    return active.stream().distinct().toList();
+  }
 
-/** Returns the change that disables a starter. */
-public static Difference disabled(String description, String name) {
-return new Difference("starter", description, "disabled").comparedBy(name); }
+  /** Returns the change that disables a starter. */
+  public static Difference disabled(String description, String name) {
+    return new Difference("starter", description, "disabled").comparedBy(name);
+  }
 
   /**
    * Switches all starters off. Supervisor stops its program; the units keep running.

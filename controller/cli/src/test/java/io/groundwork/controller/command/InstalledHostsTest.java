@@ -217,19 +217,21 @@ class InstalledHostsTest extends HostRecordScenario {
   }
 
   @Test
-void aHostIsNotLostUntilAnUnknownErrorHasBecomeSilence() {
-hosts.recordHosts("a", "b", "c", "d");
-connectionsFailWith(SystemError.OTHER);
-hosts.run(ChangingCommand.REBUILD);
-assertThat(hosts.errors()).singleElement().asString().contains("Correct that on this host");
-assertThat(hosts.applied).isEmpty();
+  void aHostIsNotLostUntilAnUnknownErrorHasBecomeSilence() {
+    hosts.recordHosts("a", "b", "c", "d");
+    connectionsFailWith(SystemError.OTHER);
+    hosts.run(ChangingCommand.REBUILD);
+    assertThat(hosts.errors()).singleElement().asString().contains("Correct that on this host");
+    assertThat(hosts.applied).isEmpty();
 
-connectionsFailWith(SystemError.NO_ANSWER);
-hosts.run(ChangingCommand.REBUILD);
-assertThat(hosts.errors()).isEmpty();
-}
+    connectionsFailWith(SystemError.NO_ANSWER);
+    hosts.run(ChangingCommand.REBUILD);
+    assertThat(hosts.errors()).as("only the first run was refused").hasSize(1);
+    assertThat(hosts.changes()).isNotEmpty();
+  }
 
-@Test void aHostThatServesIsNotRemovedWhileALostOneIsLeftOut() {
+  @Test
+  void aHostThatServesIsNotRemovedWhileALostOneIsLeftOut() {
     hosts.recordHosts("a", "b", "c", "d");
 
     hosts.run(ChangingCommand.REMOVE_HOST);

@@ -11,7 +11,6 @@ public final class FailureCause {
       Set.of(
           "unit-stopped",
           "data-guard-closed",
-          
           "file-system-full",
           "killed-for-memory",
           "threads-exhausted",

@@ -7,7 +7,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -144,7 +144,7 @@ public final class PreflightChecks {
       return foreignInstallation.kind().equals("process")
           && unit.startsWith(foreignInstallation.component())
           && (host.has(unit.replaceFirst("\\.service$", ""))
-              || ServiceStartRecord.of(facts, unit) != null)
+              || new InstalledMachine(facts).hasStarted(unit))
           && condition.foreignInstallations().stream()
               .noneMatch(t -> t.location().equals(OURS + unit));
     }

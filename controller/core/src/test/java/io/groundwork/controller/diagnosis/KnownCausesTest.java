@@ -1,6 +1,5 @@
 package io.groundwork.controller.diagnosis;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.Sign;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every known cause against an original message of the software. */
 class KnownCausesTest {
@@ -44,15 +44,17 @@ class KnownCausesTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"", ".", ". Do anything.", "\nkafka.service: Failed"})
-void theDataGuardIsRecognizedByItsTagInAnyWords(String rest) {
-RecognizedCause found = KnownCauses.builtIn().find("data-gone: log.1 fehlt" + rest).orElseThrow();
+  @ValueSource(strings = {"", ".", ". Do anything.", "\nkafka.service: Failed"})
+  void theDataGuardIsRecognizedByItsTagInAnyWords(String rest) {
+    RecognizedCause found =
+        KnownCauses.builtIn().find("data-gone: log.1 fehlt" + rest).orElseThrow();
 
-assertThat(found.name()).isEqualTo("data-guard-closed");
-assertThat(found.meaning()).endsWith(": log.1 fehlt");
-}
+    assertThat(found.name()).isEqualTo("data-guard-closed");
+    assertThat(found.meaning()).endsWith(": log.1 fehlt");
+  }
 
-@Test void namesAreUnique() {
+  @Test
+  void namesAreUnique() {
     assertThat(names()).doesNotHaveDuplicates();
   }
 

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
@@ -157,11 +158,12 @@ public final class ServiceStates {
     ServiceStartRecord started =
         services.getOrDefault(component, List.of()).stream()
             .filter(service -> service.host().equals(name))
-            .map(
+            .flatMap(
                 service ->
-                    ServiceStartRecord.of(
-                        planContext.facts().getOrDefault(name, Facts.NONE), service.unit()))
-            .filter(Objects::nonNull)
+                    InstalledCluster.of(planContext)
+                        .machine(name)
+                        .lastStart(service.unit())
+                        .stream())
             .findFirst()
             .orElse(null);
     if (started == null || its == null || host == null) {

@@ -10,7 +10,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.UnlistedPorts;
-import io.groundwork.controller.component.shared.service.UnlistedMember;
+import io.groundwork.controller.component.shared.installed.UnlistedMember;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.UnlistedMember;
+import io.groundwork.controller.component.shared.installed.UnlistedMember;
 import io.groundwork.inventory.Host;
 import java.util.List;
 

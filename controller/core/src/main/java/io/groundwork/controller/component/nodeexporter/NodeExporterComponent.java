@@ -21,6 +21,7 @@ import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.TarballService;
@@ -184,7 +185,7 @@ public final class NodeExporterComponent implements Component {
   /** An installed unit gets the count of crashes only with a change that restarts it anyway. */
   private static ServiceUnit unit(Host host, ArchiveFile archive, Facts facts) {
     ServiceUnit plain = unit(host, archive, List.of());
-    ServiceStartRecord started = ServiceStartRecord.of(facts, plain.name());
+    ServiceStartRecord started = new InstalledMachine(facts).lastStart(plain.name()).orElse(null);
     return started != null && started.unitFile().strip().equals(plain.unit().content().strip())
         ? plain
         : unit(host, archive, crashCount(host));

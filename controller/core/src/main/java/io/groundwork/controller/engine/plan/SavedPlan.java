@@ -5,7 +5,6 @@ import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.ClusterPlan.Item;
 import io.groundwork.controller.report.Event;
@@ -91,8 +90,8 @@ public final class SavedPlan {
 
   /** A later version may plan steps that this one cannot compare; an earlier one does not. */
   private static boolean isLater(String other, String version) {
-    Version saved = ServiceStartRecord.parseVersion(other);
-    Version own = ServiceStartRecord.parseVersion(version);
+    Version saved = Version.tryParse(other);
+    Version own = Version.tryParse(version);
     return saved != null && own != null && saved.compareTo(own) > 0;
   }
 

@@ -1,15 +1,13 @@
 package io.groundwork.controller.engine.review;
 
-import org.jspecify.annotations.Nullable;
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.QueryResult;
-import java.util.Optional;
 import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.PlanContext;
@@ -27,9 +25,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges machines of the cluster that the inventory lacks, or has at another address.
@@ -95,13 +95,13 @@ final class UnlistedHosts {
       return accepted(seen, "only this machine is reset, whose services are disabled", restore);
     }
     if (FOR_OUTAGES.contains(command)) {
-QueryResult<?> reply = reply(hosts, host);
-if (reply == null) {
-return accepted(seen, host.address() + " does not answer, so it counts as lost", restore);
-} else if (!isOfMachine(reply)) {
-return undecided(hosts, seen, reply, restore);
-}
-}
+      QueryResult<?> reply = reply(hosts, host);
+      if (reply == null) {
+        return accepted(seen, host.address() + " does not answer, so it counts as lost", restore);
+      } else if (!isOfMachine(reply)) {
+        return undecided(hosts, seen, reply, restore);
+      }
+    }
     return Finding.error(
         null,
         InstalledCheck.CHECK,
@@ -120,10 +120,10 @@ return undecided(hosts, seen, reply, restore);
             + listed.address();
     String restore = "Restore this below hosts: " + installed.inventoryLine();
     QueryResult<?> reply = reply(hosts, installed);
-if (reply == null) {
-return accepted(seen, installed.address() + " does not answer", restore);
-}
-return isOfMachine(reply)
+    if (reply == null) {
+      return accepted(seen, installed.address() + " does not answer", restore);
+    }
+    return isOfMachine(reply)
         ? Finding.error(
             null,
             InstalledCheck.CHECK,
@@ -131,12 +131,17 @@ return isOfMachine(reply)
             "a machine answers there, so the host may not be lost",
             restore + ". If another machine has that address now, switch it off meanwhile.")
         : undecided(hosts, seen, reply, restore);
-}
+  }
 
-private Finding undecided(PlanContext hosts, String seen, QueryResult<?> reply, String restore) {
-return Finding.error(asker(hosts).name(), InstalledCheck.CHECK, seen, "cannot determine whether that machine answers: " + reply.why(),
-"Correct that on this host, for example with a route or a line in /etc/hosts, and run the command again. If the machine is not lost: " + restore);
-}
+  private Finding undecided(PlanContext hosts, String seen, QueryResult<?> reply, String restore) {
+    return Finding.error(
+        asker(hosts).name(),
+        InstalledCheck.CHECK,
+        seen,
+        "cannot determine whether that machine answers: " + reply.why(),
+        "Correct that on this host, for example with a route or a line in /etc/hosts, and run the command again. If the machine is not lost: "
+            + restore);
+  }
 
   /** Returns the sentences for the question. */
   List<String> question() {
@@ -162,11 +167,11 @@ return Finding.error(asker(hosts).name(), InstalledCheck.CHECK, seen, "cannot de
 
   /** A refused connection is an answer: a machine that is off does not refuse. */
   private static boolean isOfMachine(QueryResult<?> reply) {
-return reply.isAnswered() || reply.error() == SystemError.REFUSED;
-}
+    return reply.isAnswered() || reply.error() == SystemError.REFUSED;
+  }
 
-/** Returns the first result of a connection that is not silence; null if all ports are silent. */
-private @Nullable QueryResult<?> reply(PlanContext hosts, InstalledHost host) {
+  /** Returns the first result of a connection that is not silence; null if all ports are silent. */
+  private @Nullable QueryResult<?> reply(PlanContext hosts, InstalledHost host) {
     Host asker = asker(hosts);
     Stream<Integer> ports =
         Stream.concat(
@@ -175,14 +180,17 @@ private @Nullable QueryResult<?> reply(PlanContext hosts, InstalledHost host) {
                     : host)
                 .ports(),
             Stream.of(SSH_PORT, asker.ssh().portOrDefault()));
-    return replies.computeIfAbsent(
-        host.address(),
-        address ->
-            ports
-                .distinct()
-                .map(port -> new NodeQuery.Connect(address, port, CONNECT_MILLIS))
-                .map(query -> context.sessionPool().ask(asker.name(), query))
-                .filter(reply -> !reply.error().isSilence()).findFirst()).orElse(null);
+    return replies
+        .computeIfAbsent(
+            host.address(),
+            address ->
+                ports
+                    .distinct()
+                    .map(port -> new NodeQuery.Connect(address, port, CONNECT_MILLIS))
+                    .map(query -> context.sessionPool().ask(asker.name(), query))
+                    .filter(reply -> !reply.error().isSilence())
+                    .findFirst())
+        .orElse(null);
   }
 
   /**

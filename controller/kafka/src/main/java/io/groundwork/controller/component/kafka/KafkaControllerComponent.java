@@ -38,7 +38,7 @@ import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -195,11 +195,12 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
         controllers.separate().stream()
             .anyMatch(
                 controller ->
-                    !ServiceStartRecord.isVersion(
-                        planContext.facts(controller.host()),
-                        Controllers.UNIT,
-                        Broker.NAME,
-                        Controllers.kafka(planContext.inventory(), controller.host()).version()));
+                    new InstalledMachine(planContext.facts(controller.host()))
+                        .changesVersion(
+                            Controllers.UNIT,
+                            Broker.NAME,
+                            Controllers.kafka(planContext.inventory(), controller.host())
+                                .version()));
     return isUpgrade ? "all controllers must take part when the version changes" : null;
   }
 

@@ -6,7 +6,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -46,11 +46,8 @@ final class WithoutAbsentBrokers {
         brokers.reachable().stream()
             .anyMatch(
                 broker ->
-                    !ServiceStartRecord.isVersion(
-                        planContext.facts(broker.host()),
-                        Broker.UNIT,
-                        Broker.NAME,
-                        broker.settings().version()));
+                    new InstalledMachine(planContext.facts(broker.host()))
+                        .changesVersion(Broker.UNIT, Broker.NAME, broker.settings().version()));
     return isUpgrade ? "all brokers must take part when the version changes" : null;
   }
 }

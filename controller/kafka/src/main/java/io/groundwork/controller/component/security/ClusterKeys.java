@@ -69,7 +69,7 @@ public final class ClusterKeys {
             new Started(host, service, StartedKeys.of(host, planContext.facts(host), service)));
       }
     }
-    this.retired = RetiredKeys.of(planContext.facts());
+    this.retired = RetiredKeys.of(planContext);
     // The most advanced stage, so that an interrupted rolling restart continues.
     this.stage =
         started.stream()

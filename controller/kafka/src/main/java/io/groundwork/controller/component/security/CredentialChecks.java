@@ -8,7 +8,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.UserSettings.Login;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
@@ -266,7 +266,7 @@ final class CredentialChecks {
                     change.hostsWith(service).stream()
                         .map(host -> planContext.facts().getOrDefault(host, Facts.NONE))
                         .anyMatch(
-                            facts -> ServiceStartRecord.of(facts, service + ".service") != null));
+                            facts -> new InstalledMachine(facts).hasStarted(service + ".service")));
     return !change.setsPasswords()
         && hasStartedWorker
         && Credentials.startedRenewals(planContext).stream()

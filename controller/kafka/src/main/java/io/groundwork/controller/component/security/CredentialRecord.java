@@ -1,15 +1,14 @@
 package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.store.RecordKind;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +66,8 @@ record CredentialRecord(
   private static final Pattern REINSTATED = Pattern.compile("reinstated=" + NUMBER + " (.+)");
   private static final String USED = "used=";
   private static final String RETIRED = "retired=";
+  private static final String IF_UNREADABLE =
+      "Use the version that last changed the cluster. If the file is damaged and another host has it, delete it: install writes it again.";
 
   CredentialRecord(
       int generation,
@@ -101,29 +102,21 @@ record CredentialRecord(
    */
   private static CredentialRecord read(PlanContext planContext) {
     String cluster = planContext.inventory().cluster();
-    Predicate<Facts> hasName = facts -> new InstalledMachine(facts).belongsTo(cluster);
-    Predicate<Facts> isReset = facts -> new InstalledMachine(facts).hasOnlyKeptData();
-    boolean isNameKnown = planContext.facts().values().stream().anyMatch(hasName);
+    Predicate<InstalledMachine> hasName = machine -> machine.belongsTo(cluster);
+    Predicate<InstalledMachine> isReset = InstalledMachine::hasOnlyKeptData;
+    boolean isNameKnown =
+        planContext.facts().values().stream().map(InstalledMachine::new).anyMatch(hasName);
     CredentialRecord installed =
         read(planContext, isReset.negate()).stream().reduce(NONE, CredentialRecord::and);
-    return read(planContext, isReset.and(facts -> !isNameKnown || hasName.test(facts))).stream()
+    return read(planContext, isReset.and(each -> !isNameKnown || hasName.test(each))).stream()
         .filter(each -> !each.hasOtherKeysThan(installed))
         .reduce(installed, CredentialRecord::and);
   }
 
-  private static List<CredentialRecord> read(PlanContext planContext, Predicate<Facts> hosts) {
-    Set<String> seen = new HashSet<>();
-    List<CredentialRecord> all = new ArrayList<>();
-    planContext
-        .facts()
-        .forEach(
-            (host, facts) -> {
-              String text = facts.answer(REQUEST).optionalText().orElse(null);
-              if (text != null && hosts.test(facts) && seen.add(text)) {
-                all.add(parse(host + ": " + PATH, text));
-              }
-            });
-    return all;
+  private static List<CredentialRecord> read(
+      PlanContext planContext, Predicate<InstalledMachine> hosts) {
+    return InstalledCluster.of(planContext)
+        .copies(REQUEST, hosts, CredentialRecord::parse, IF_UNREADABLE);
   }
 
   private boolean hasOtherKeysThan(CredentialRecord other) {
@@ -141,16 +134,14 @@ record CredentialRecord(
    */
   static CredentialRecord parse(String place, String text) {
     try {
-      return parse(RecordKind.CREDENTIALS.lines(text));
+      return parse(text);
     } catch (IOException e) {
-      throw new InvalidInputException(
-          place,
-          String.valueOf(e.getMessage()),
-          "Use the version that last changed the cluster. If the file is damaged and another host has it, delete it: install writes it again.");
+      throw new InvalidInputException(place, String.valueOf(e.getMessage()), IF_UNREADABLE);
     }
   }
 
-  private static CredentialRecord parse(List<String> lines) throws IOException {
+  private static CredentialRecord parse(String text) throws IOException {
+    List<String> lines = RecordKind.CREDENTIALS.lines(text);
     Matcher numbers = NUMBERS.matcher(lines.size() < 2 ? "" : lines.get(0));
     if (!numbers.matches() || !lines.get(lines.size() - 1).equals(END)) {
       throw RecordKind.damaged();

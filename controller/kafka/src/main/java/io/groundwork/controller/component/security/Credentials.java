@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.UserSettings.Login;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
@@ -76,9 +76,9 @@ public final class Credentials {
     List<Integer> renewals = new ArrayList<>();
     for (String service : ServiceAccounts.components(planContext.inventory())) {
       for (Host host : planContext.hostsWith(service)) {
-        ServiceStartRecord unit =
-            ServiceStartRecord.of(planContext.facts(host), service + ".service");
-        String number = unit == null ? null : unit.property(STARTED_RENEWAL);
+        String number =
+            new InstalledMachine(planContext.facts(host))
+                .startedProperty(service + ".service", STARTED_RENEWAL);
         if (number != null && number.matches("[0-9]{1,9}")) {
           renewals.add(Integer.parseInt(number));
         }

@@ -1,14 +1,14 @@
 package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.store.RecordKind;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -30,28 +30,28 @@ record RetiredKeys(int generation, Set<String> removed) {
    *
    * @throws InvalidInputException if a record is damaged, or has a later format
    */
-  static RetiredKeys of(Map<String, Facts> hosts) {
+  static RetiredKeys of(PlanContext hosts) {
+    String next =
+        "Use the version that wrote it. If it is damaged, copy the file from another member.";
+    List<RetiredKeys> all =
+        InstalledCluster.of(hosts).copies(REQUEST, machine -> true, RetiredKeys::parse, next);
+    Set<String> removed = new TreeSet<>();
+    all.forEach(each -> removed.addAll(each.removed));
+    return new RetiredKeys(all.stream().mapToInt(RetiredKeys::generation).max().orElse(0), removed);
+  }
+
+  private static RetiredKeys parse(String text) throws IOException {
     int generation = 0;
     Set<String> removed = new TreeSet<>();
-    for (Map.Entry<String, Facts> host : hosts.entrySet()) {
-      String text = host.getValue().answer(REQUEST).optionalText().orElse(null);
-      try {
-        for (String line : text == null ? List.<String>of() : RecordKind.RETIRED_KEYS.lines(text)) {
-          String value = line.substring(line.indexOf('=') + 1).strip();
-          if (line.startsWith(REMOVED)) {
-            removed.add(value);
-          } else if (line.startsWith(GENERATION)) {
-            if (!value.matches("[0-9]{1,9}")) {
-              throw RecordKind.damaged();
-            }
-            generation = Math.max(generation, Integer.parseInt(value));
-          }
+    for (String line : RecordKind.RETIRED_KEYS.lines(text)) {
+      String value = line.substring(line.indexOf('=') + 1).strip();
+      if (line.startsWith(REMOVED)) {
+        removed.add(value);
+      } else if (line.startsWith(GENERATION)) {
+        if (!value.matches("[0-9]{1,9}")) {
+          throw RecordKind.damaged();
         }
-      } catch (IOException e) {
-        throw new InvalidInputException(
-            host.getKey() + ": " + PATH,
-            String.valueOf(e.getMessage()),
-            "Use the version that wrote it. If it is damaged, copy the file from another member.");
+        generation = Math.max(generation, Integer.parseInt(value));
       }
     }
     return new RetiredKeys(generation, removed);

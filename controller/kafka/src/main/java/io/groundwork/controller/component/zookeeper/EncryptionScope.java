@@ -3,8 +3,8 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
-import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
@@ -59,12 +59,11 @@ public record EncryptionScope(PlanContext planContext, BiPredicate<String, Strin
     Facts facts = planContext.facts(broker);
     String unit = BROKER + ".service";
     List<Integer> used =
-        StartedProperties.of(facts, unit, "/etc/kafka/server.properties")
-            .list("zookeeper.connect")
-            .stream()
-            .flatMap(each -> ServiceAddress.parse(each.replaceFirst("/.*", "")).stream())
-            .map(ServiceAddress::port)
-            .toList();
+        new InstalledMachine(facts)
+            .startedWith(unit, "/etc/kafka/server.properties").list("zookeeper.connect").stream()
+                .flatMap(each -> ServiceAddress.parse(each.replaceFirst("/.*", "")).stream())
+                .map(ServiceAddress::port)
+                .toList();
     return !used.isEmpty()
         && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit))
         && planContext.hostsWith(ZooKeeper.NAME).stream()

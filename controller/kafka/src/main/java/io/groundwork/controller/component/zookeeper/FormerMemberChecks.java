@@ -7,8 +7,8 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,8 +87,8 @@ record FormerMemberChecks(PlanContext planContext, Ensemble ensemble) {
    */
   @Nullable String changeSince(Member member, FormerMember former) {
     Facts facts = planContext.facts(member.host());
-    ServiceStartRecord record = ServiceStartRecord.of(facts, ZooKeeper.UNIT);
-    String version = String.valueOf(record == null ? null : record.version(ZooKeeper.NAME));
+    String version =
+        String.valueOf(new InstalledMachine(facts).startedVersion(ZooKeeper.UNIT, ZooKeeper.NAME));
     if (!version.equals(former.version().replaceAll("-.*", ""))) {
       return "it has been upgraded from " + former.version() + " to " + version;
     }

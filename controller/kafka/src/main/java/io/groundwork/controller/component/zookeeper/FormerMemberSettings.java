@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.former.FormerProcess;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
@@ -52,7 +51,7 @@ public record FormerMemberSettings(
   /** Returns a process's release, without the suffix of a distribution; null if unknown. */
   static @Nullable Version versionOf(FormerProcess process) {
     String version = process.software().version();
-    return version == null ? null : ServiceStartRecord.parseVersion(version.replaceAll("-.*", ""));
+    return version == null ? null : Version.tryParse(version.replaceAll("-.*", ""));
   }
 
   /** Takes the lines that become settings out of the properties, one kind after the other. */

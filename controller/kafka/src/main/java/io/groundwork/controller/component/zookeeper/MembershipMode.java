@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,11 +47,11 @@ enum MembershipMode {
 
   /** Returns the mode with which the unit was last started. */
   static MembershipMode of(Facts facts) {
-    ServiceStartRecord record = ServiceStartRecord.of(facts, ZooKeeper.UNIT);
+    ServiceStartRecord record = new InstalledMachine(facts).lastStart(ZooKeeper.UNIT).orElse(null);
     if (record != null && record.unitFile().contains(" " + DynamicReconfig.RUN_CFG + "\n")) {
       return DYNAMIC;
     }
-    return facts.text(ServerLists.STARTED).orElse("").contains(";") ? PORTS : PLAIN;
+    return ServerLists.started(facts).orElse("").contains(";") ? PORTS : PLAIN;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import java.util.List;
@@ -19,7 +20,7 @@ record RunningMember(StartedProperties properties, boolean isListening) {
 
   static RunningMember of(Facts facts) {
     return new RunningMember(
-        StartedProperties.of(facts, ZooKeeper.UNIT, ZooKeeperPhases.CFG),
+        new InstalledMachine(facts).startedWith(ZooKeeper.UNIT, ZooKeeperPhases.CFG),
         ServerLists.isRunning(facts));
   }
 

@@ -7,11 +7,12 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 record ServerLists(Set<Map<Integer, String>> lists) {
   private static final String WORD = "server.";
   private static final FileLines FILE = new FileLines(ZooKeeperPhases.CFG, WORD);
-  static final FileLines STARTED =
-      new FileLines(ServiceStartRecord.copyPath(ZooKeeper.UNIT, ZooKeeperPhases.CFG), WORD);
   static final FileLines DYNAMIC = new FileLines(DynamicReconfig.FILE, WORD);
 
   /** Line that names the list file in use, among all versions of it. */
@@ -46,7 +45,7 @@ record ServerLists(Set<Map<Integer, String>> lists) {
 
   /** Returns what must be known of each member's host. */
   static List<FactRequest<?>> requests() {
-    return List.of(FILE, STARTED, DYNAMIC, RUNNING, VERSIONS);
+    return List.of(FILE, DYNAMIC, RUNNING, VERSIONS);
   }
 
   /** Returns the lists of an ensemble, from the facts. */
@@ -91,9 +90,14 @@ record ServerLists(Set<Map<Integer, String>> lists) {
     return "".equals(cfg) ? facts.text(DYNAMIC).orElse(cfg) : cfg;
   }
 
+  /** Returns the server lines of the last start, which {@link RunningMember} requests. */
+  static Optional<String> started(Facts facts) {
+    return new InstalledMachine(facts).startedLines(ZooKeeper.UNIT, FILE);
+  }
+
   private static @Nullable String running(Facts facts) {
     if (MembershipMode.of(facts) != MembershipMode.DYNAMIC) {
-      return facts.text(STARTED).orElse(null);
+      return started(facts).orElse(null);
     }
     String current = facts.text(RUNNING).orElse("").strip().replace(CURRENT, "");
     return facts

@@ -3,7 +3,7 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
@@ -30,7 +30,7 @@ record TransactionLogs(PlanContext planContext, Ensemble ensemble) {
     boolean wasUsed =
         data(member).remembers()
             || planContext.facts().values().stream()
-                .anyMatch(facts -> ServiceStartRecord.of(facts, "kafka.service") != null);
+                .anyMatch(facts -> new InstalledMachine(facts).hasStarted("kafka.service"));
     if (!lacksLog(member) || !wasUsed || areOnlyElsewhere(member)) {
       return Optional.empty();
     }

@@ -23,8 +23,8 @@ import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.UnitSandbox;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -187,11 +187,9 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
         ensemble.reachable().stream()
             .anyMatch(
                 member ->
-                    !ServiceStartRecord.isVersion(
-                        planContext.facts(member.host()),
-                        ZooKeeper.UNIT,
-                        ZooKeeper.NAME,
-                        member.settings().version()));
+                    new InstalledMachine(planContext.facts(member.host()))
+                        .changesVersion(
+                            ZooKeeper.UNIT, ZooKeeper.NAME, member.settings().version()));
     return isUpgrade ? "all ZooKeeper members must take part when the version changes" : null;
   }
 

@@ -13,7 +13,7 @@ import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
@@ -101,11 +101,8 @@ final class ZooKeeperPreflight {
   /** Rejects a downgrade, because an older release may not be able to read newer data. */
   private static void examineVersion(HostCheck check, Facts facts, ZooKeeperSettings settings) {
     Version version = settings.version();
-    ServiceStartRecord record = ServiceStartRecord.of(facts, ZooKeeper.UNIT);
-    Version started = record == null ? null : record.version(ZooKeeper.NAME);
-    if (started != null
-        && ServiceStartRecord.majorMinor(version).compareTo(ServiceStartRecord.majorMinor(started))
-            < 0) {
+    Version started = new InstalledMachine(facts).startedVersion(ZooKeeper.UNIT, ZooKeeper.NAME);
+    if (started != null && version.majorMinor().compareTo(started.majorMinor()) < 0) {
       check.error(
           "ZooKeeper " + started + " has run here, but the inventory has " + version,
           "an older release may not be able to read the data of a newer one",

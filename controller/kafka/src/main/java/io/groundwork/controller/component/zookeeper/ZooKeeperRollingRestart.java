@@ -6,7 +6,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
@@ -83,7 +83,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     Member member = votingViews.ensemble().memberOn(host);
     boolean fresh =
         ZooKeeper.isNew(planContext)
-            && ServiceStartRecord.of(planContext.facts(member.host()), ZooKeeper.UNIT) == null;
+            && !new InstalledMachine(planContext.facts(member.host())).hasStarted(ZooKeeper.UNIT);
     boolean lacksLog = logs().areOnlyElsewhere(member);
     return lacksLog || (!fresh && data(member).isBare())
         ? List.of(new QuorumHasData(gone(), member, lacksLog))
@@ -243,7 +243,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       Facts facts = planContext.facts(member.host());
       List<String> gone = data.gone();
       if (gone.isEmpty()
-          || (ServiceStartRecord.of(facts, ZooKeeper.UNIT) == null && !needsRecovery())
+          || (!new InstalledMachine(facts).hasStarted(ZooKeeper.UNIT) && !needsRecovery())
           || !isNamed(member)) {
         return null;
       }

@@ -139,25 +139,25 @@ class PlannedChangesTest {
     assertThat(reasons()).containsExactly("fewer needs fewer changes");
   }
 
-@Test
-void wordsThatStandForValuesMayChangeButTheValuesMayNot() {
-Difference before = new Difference("starter", "the unit a", "disabled");
-add(saved, "reworded", before.comparedBy("a"));
-add(today, "reworded", new Difference("starter", "service a", "off").comparedBy("a"));
-add(saved, "other", before.comparedBy("a"));
-add(today, "other", before.comparedBy("b"));
+  @Test
+  void wordsThatStandForValuesMayChangeButTheValuesMayNot() {
+    Difference before = new Difference("starter", "the unit a", "disabled");
+    add(saved, "reworded", before.comparedBy("a"));
+    add(today, "reworded", new Difference("starter", "service a", "off").comparedBy("a"));
+    add(saved, "other", before.comparedBy("a"));
+    add(today, "other", before.comparedBy("b"));
 
-assertThat(reasons()).singleElement().asString().startsWith("other ");
-}
+    assertThat(reasons()).singleElement().asString().startsWith("other ");
+  }
 
-@Test
-void aReleasedRemovalOfAnEmptyDirectoryDeletesNoFiles() {
-Difference withFiles = new Difference("present", "with files", "").comparedBy("files");
-released("same", "present", "with files", "");
-released("other", "present", "empty", "");
-add(today, "same", withFiles);
-add(today, "other", withFiles);
+  @Test
+  void aReleasedRemovalOfAnEmptyDirectoryDeletesNoFiles() {
+    Difference withFiles = new Difference("present", "with files", "").comparedBy("files");
+    released("same", "present", "with files", "");
+    released("other", "present", "empty", "");
+    add(today, "same", withFiles);
+    add(today, "other", withFiles);
 
-assertThat(reasons()).singleElement().asString().startsWith("other ");
-}
+    assertThat(reasons()).singleElement().asString().startsWith("other ");
+  }
 }

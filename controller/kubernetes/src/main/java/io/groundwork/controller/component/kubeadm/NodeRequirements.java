@@ -29,6 +29,7 @@ import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
 import io.groundwork.controller.component.packages.RepositoryValidation;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class NodeRequirements {
             .ports(ports(inventory, host))
             .waivers(waivers(host))
             .inspect(pathsToInspect(host))
+            .request(InstalledMachine.KUBERNETES_REQUESTS)
             .request(ClusterEdits.requests())
             .request(NameServers.requests())
             .request(new FactRequest.NetworkCard(host.address()), DaemonJson.REQUEST);

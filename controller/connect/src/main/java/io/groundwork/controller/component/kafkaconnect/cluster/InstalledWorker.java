@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.StartedProperties;
@@ -40,7 +41,8 @@ public record InstalledWorker(Host host, StartedProperties started) {
       if (facts.exists(ServiceUnit.enabledLink(Worker.UNIT))
           || facts.listeners().stream().anyMatch(each -> each.unit().equals(Worker.UNIT))) {
         all.add(
-            new InstalledWorker(host, StartedProperties.of(facts, Worker.UNIT, Worker.PROPERTIES)));
+            new InstalledWorker(
+                host, new InstalledMachine(facts).startedWith(Worker.UNIT, Worker.PROPERTIES)));
       }
     }
     return all;

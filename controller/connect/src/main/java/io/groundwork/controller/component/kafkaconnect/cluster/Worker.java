@@ -12,8 +12,8 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Host;
@@ -112,17 +112,14 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
   }
 
   public StartedProperties started() {
-    return StartedProperties.of(facts, UNIT, PROPERTIES);
+    return new InstalledMachine(facts).startedWith(UNIT, PROPERTIES);
   }
 
   /** Returns the version that it was last started with; null if it never was. */
   public @Nullable Version startedVersion() {
-    ServiceStartRecord record = ServiceStartRecord.of(facts, UNIT);
-    if (record == null) {
-      return null;
-    }
-    Version own = record.version(NAME);
-    return own == null ? record.version(Broker.NAME) : own;
+    InstalledMachine machine = new InstalledMachine(facts);
+    Version own = machine.startedVersion(UNIT, NAME);
+    return own == null ? machine.startedVersion(UNIT, Broker.NAME) : own;
   }
 
   /** Checks whether it listened when the facts were read. */
@@ -154,8 +151,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
 
   /** Checks whether it runs with another login or password than the inventory's. */
   public boolean changesLogin() {
-    ServiceStartRecord record = ServiceStartRecord.of(facts, UNIT);
-    String started = record == null ? null : record.property(RENEWAL);
+    String started = new InstalledMachine(facts).startedProperty(UNIT, RENEWAL);
     return isRunning()
         && (!Objects.equals(endpoint().certificate(), runningEndpoint().certificate())
             || (started != null && !started.equals(String.valueOf(renewal))));

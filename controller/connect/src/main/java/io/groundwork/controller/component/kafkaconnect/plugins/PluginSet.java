@@ -15,7 +15,7 @@ import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -92,8 +92,7 @@ public record PluginSet(
 
   /** Returns the fingerprint of the set that a worker was last started with; null if never. */
   public static @Nullable String startedFingerprint(Worker worker) {
-    ServiceStartRecord record = ServiceStartRecord.of(worker.facts(), Worker.UNIT);
-    return record == null ? null : record.property(PROPERTY);
+    return new InstalledMachine(worker.facts()).startedProperty(Worker.UNIT, PROPERTY);
   }
 
   public boolean isEmpty() {

@@ -1,19 +1,24 @@
 package io.groundwork.controller.component.shared.installed;
 
 import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.RebootQuery;
 import io.groundwork.agent.store.RecordKind;
+import io.groundwork.agent.store.RecordStore.Parser;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.ResultCache;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,6 +175,30 @@ public final class InstalledCluster {
   public InventoryHistory inventories() {
     String name = hosts.inventory().cluster();
     return inventories(host -> machine(host).belongsTo(name) || !machine(host).hasOnlyKeptData());
+  }
+
+  /**
+   * Returns the distinct copies of a record whose values only move forward, so that all copies
+   * count together.
+   *
+   * @param next what to do about a copy that cannot be read
+   * @throws InvalidInputException if there is such a copy, because it may know more than the others
+   */
+  public <T> List<T> copies(
+      FileLines request, Predicate<InstalledMachine> counts, Parser<T> parser, String next) {
+    Map<String, T> byText = new LinkedHashMap<>();
+    for (String host : hosts.facts().keySet()) {
+      String text = machine(host).facts().answer(request).optionalText().orElse(null);
+      if (text != null && !byText.containsKey(text) && counts.test(machine(host))) {
+        try {
+          byText.put(text, parser.parse(text));
+        } catch (IOException e) {
+          throw new InvalidInputException(
+              host + ": " + request.path(), String.valueOf(e.getMessage()), next);
+        }
+      }
+    }
+    return List.copyOf(byText.values());
   }
 
   /** Checks whether the inventory is the one that was installed last. */

@@ -1,14 +1,27 @@
 package io.groundwork.controller.component.shared.installed;
 
+import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.resource.KubernetesCertificates;
+import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.UpgradeRecord;
+import io.groundwork.agent.store.RecordStore;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.inventory.value.Version;
+import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * read shows only that something is installed.
  */
 public record InstalledMachine(Facts facts) {
+  /** Show the unfinished operations of a Kubernetes node. */
+  public static final List<FactRequest<?>> KUBERNETES_REQUESTS =
+      List.of(
+          new PathState(KubernetesMember.STARTED),
+          new PathState(KubernetesCertificates.STARTED),
+          new PathState(UpgradeRecord.PATH));
 
   /** Checks whether this system belongs to any cluster, or has kept the data of one. */
   public boolean isInstalled() {
@@ -67,7 +86,57 @@ public record InstalledMachine(Facts facts) {
 
   /** Checks whether a unit of Groundwork has ever started on this system. */
   public boolean hasStarted(String unit) {
-    return ServiceStartRecord.of(facts, unit) != null;
+    return lastStart(unit).isPresent();
+  }
+
+  /**
+   * Returns the unit file of a service's last start; empty if no unit of Groundwork has started it.
+   * Every host is asked for those of all members, and of its own components.
+   */
+  public Optional<ServiceStartRecord> lastStart(String unit) {
+    return facts
+        .answer(ServiceStartRecord.request(unit))
+        .optionalText()
+        .filter(text -> !text.isEmpty())
+        .map(ServiceStartRecord::new);
+  }
+
+  /** Returns the version of a product that a unit has last started; null if it is unknown. */
+  public @Nullable Version startedVersion(String unit, String product) {
+    return lastStart(unit).map(start -> start.version(product)).orElse(null);
+  }
+
+  /** Checks whether a service was last started from another version, or from an unknown one. */
+  public boolean changesVersion(String unit, String product, Version wanted) {
+    return hasStarted(unit) && !wanted.equals(startedVersion(unit, product));
+  }
+
+  /** Returns a system property of a unit's last JVM; null if it had none, or never started. */
+  public @Nullable String startedProperty(String unit, String name) {
+    return lastStart(unit).map(start -> start.property(name)).orElse(null);
+  }
+
+  /**
+   * Returns the requested lines of the file with which a service was last started. Until a member
+   * has been taken over, these are all properties of its former process.
+   */
+  public StartedProperties startedWith(String unit, String file) {
+    FormerMember former = facts.pendingTakeover(unit);
+    if (former != null) {
+      return new StartedProperties(true, former.propertiesWithWantedData());
+    }
+    List<String> texts = facts.lines(ServiceStartRecord.copyPath(unit, file));
+    Map<String, String> values = new TreeMap<>();
+    texts.stream()
+        .filter(text -> !text.isEmpty())
+        .forEach(text -> values.putAll(StartedProperties.parse(text)));
+    return new StartedProperties(!texts.isEmpty(), Collections.unmodifiableMap(values));
+  }
+
+  /** Returns requested lines of a file as they were when Groundwork's own unit last started. */
+  public Optional<String> startedLines(String unit, FileLines lines) {
+    return facts.text(
+        new FileLines(ServiceStartRecord.copyPath(unit, lines.path()), lines.beginning()));
   }
 
   /** Checks whether a unit of Groundwork listens now, whatever the other records say. */
@@ -90,5 +159,27 @@ public record InstalledMachine(Facts facts) {
 
   public boolean isInRoundOfReboots() {
     return facts.exists(RebootQuery.RECORD);
+  }
+
+  /** Checks whether kubeadm init or join has begun, and not ended. */
+  public boolean isJoiningKubernetes() {
+    return facts.exists(KubernetesMember.STARTED);
+  }
+
+  public boolean isRenewingKubernetesCertificates() {
+    return facts.exists(KubernetesCertificates.STARTED);
+  }
+
+  /** Returns how far an unfinished upgrade of Kubernetes has come, or fails if that is unknown. */
+  public Optional<UpgradeRecord> kubernetesUpgrade() throws IOException {
+    if (!facts.exists(UpgradeRecord.PATH)) {
+      return Optional.empty();
+    }
+    String text =
+        facts
+            .smallText(UpgradeRecord.PATH)
+            .orElseThrow(
+                () -> new IOException(UpgradeRecord.PATH + " cannot be read, or is too large"));
+    return Optional.of(RecordStore.parse(UpgradeRecord.PATH, text, UpgradeRecord::parse));
   }
 }

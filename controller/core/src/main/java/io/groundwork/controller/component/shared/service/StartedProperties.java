@@ -2,16 +2,12 @@ package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.takeover.FormerMember;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,22 +26,6 @@ public record StartedProperties(boolean exists, Map<String, String> values) {
     return words.stream()
         .map(word -> new FileLines(copy, word))
         .collect(Collectors.toCollection(ArrayList::new));
-  }
-
-  /**
-   * Reads all lines of the file that the facts contain. Until a member has been taken over, these
-   * are all properties of its former process.
-   */
-  public static StartedProperties of(Facts facts, String unit, String file) {
-    FormerMember former = facts.pendingTakeover(unit);
-    if (former != null) {
-      return new StartedProperties(true, former.propertiesWithWantedData());
-    }
-    String copy = ServiceStartRecord.copyPath(unit, file);
-    List<String> texts = facts.lines(copy);
-    Map<String, String> values = new TreeMap<>();
-    texts.stream().filter(text -> !text.isEmpty()).forEach(text -> values.putAll(parse(text)));
-    return new StartedProperties(!texts.isEmpty(), Collections.unmodifiableMap(values));
   }
 
   /** Returns a value; null if the file did not set it. */

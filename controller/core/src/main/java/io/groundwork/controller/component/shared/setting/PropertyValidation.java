@@ -2,7 +2,6 @@ package io.groundwork.controller.component.shared.setting;
 
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.InventorySecrets;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -101,7 +100,7 @@ public record PropertyValidation(
   private @Nullable Violation evaluate(Property written, @Nullable Inventory inventory) {
     String name = written.name();
     Version version = Version.parse(written.version());
-    Version release = ServiceStartRecord.majorMinor(version);
+    Version release = version.majorMinor();
     String property = withoutPrefix.apply(name);
     String prefix = name.substring(0, name.length() - property.length());
     String lowerCase = prefix.toLowerCase(Locale.ROOT); // Kafka ignores other prefixes.

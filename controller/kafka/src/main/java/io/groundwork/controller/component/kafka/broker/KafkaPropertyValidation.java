@@ -8,7 +8,6 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.shared.setting.SettingRules;
@@ -114,12 +113,10 @@ final class KafkaPropertyValidation {
       return new Violation(
           "'" + value + "' is not a valid protocol version", "expected a version such as 3.9");
     }
-    return InterBrokerProtocol.majorMinor(value)
-                .compareTo(ServiceStartRecord.majorMinor(settings.version()))
-            > 0
+    return InterBrokerProtocol.majorMinor(value).compareTo(settings.version().majorMinor()) > 0
         ? new Violation(
             "protocol " + value + " is newer than Kafka " + settings.version(),
-            "remove it, or set at most " + ServiceStartRecord.majorMinor(settings.version()))
+            "remove it, or set at most " + settings.version().majorMinor())
         : null;
   }
 

@@ -10,7 +10,6 @@ import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -153,8 +152,8 @@ public final class KafkaValidation {
           "release " + features + " has no known features",
           "expected one of " + KafkaFeatures.releases());
     }
-    Version software = ServiceStartRecord.majorMinor(settings.version());
-    return ServiceStartRecord.majorMinor(features).compareTo(software) > 0
+    Version software = settings.version().majorMinor();
+    return features.majorMinor().compareTo(software) > 0
         ? new Violation(
             "features " + features + " are newer than Kafka " + settings.version(),
             "set at most " + software + ", or a newer kafka.version")

@@ -7,7 +7,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.InterBrokerProtocol;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.Optional;
 
@@ -39,7 +38,7 @@ final class KafkaVersionChange {
     Version version = broker.settings().version();
     Version newest = newest().orElse(null);
     String given = broker.settings().properties().get(InterBrokerProtocol.SETTING);
-    if (newest != null && ServiceStartRecord.majorMinor(version).compareTo(newest) < 0) {
+    if (newest != null && version.majorMinor().compareTo(newest) < 0) {
       check.error(
           "the brokers use protocol " + newest + ", but the inventory has Kafka " + version,
           "Kafka "
@@ -71,14 +70,14 @@ final class KafkaVersionChange {
           "the brokers use protocol " + newest + ", but the inventory sets " + given,
           "a protocol that has been used cannot be lowered",
           "Remove kafka.properties." + InterBrokerProtocol.SETTING + ", or set " + newest + ".");
-    } else if (oldest != null && given.compareTo(ServiceStartRecord.majorMinor(oldest)) > 0) {
+    } else if (oldest != null && given.compareTo(oldest.majorMinor()) > 0) {
       check.error(
           "the inventory sets protocol " + given + ", but Kafka " + oldest + " is still running",
           "brokers of that version do not support this protocol",
           "Remove kafka.properties."
               + InterBrokerProtocol.SETTING
               + ": install then raises the protocol in a second rolling restart. Or set "
-              + ServiceStartRecord.majorMinor(oldest)
+              + oldest.majorMinor()
               + " until every broker runs the new version.");
     } else {
       check.pass("protocol " + given + ", as set in the inventory");

@@ -15,7 +15,6 @@ import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +84,7 @@ public record ServerProperties(
       if (!BrokerTakeover.keepsGeneratedIds(broker)) {
         lines.put(RunningProcess.GENERATED_IDS, "false");
       }
-      if (!protocol.equals(ServiceStartRecord.majorMinor(broker.settings().version()))) {
+      if (!protocol.equals(broker.settings().version().majorMinor())) {
         lines.put(InterBrokerProtocol.SETTING, protocol.toString());
       }
     }

@@ -18,7 +18,6 @@ import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.PropertyDefinitions;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Event.Finding;
@@ -92,8 +91,8 @@ public final class StoredSettings {
     boolean migrates = MigrationState.of(planContext).begins();
     for (Broker broker : brokers.reachable()) {
       Launch launch = broker.process().launch();
-      Version to = migrates ? KAFKA_4 : ServiceStartRecord.majorMinor(broker.settings().version());
-      if (launch != null && !ServiceStartRecord.majorMinor(launch.version()).equals(to)) {
+      Version to = migrates ? KAFKA_4 : broker.settings().version().majorMinor();
+      if (launch != null && !launch.version().majorMinor().equals(to)) {
         return Optional.of(
             new StoredSettings(planContext, brokers, launch.version(), to, findings));
       }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.Locale;
 import java.util.Objects;
@@ -15,7 +14,7 @@ public final class ChangeSinceTakeover {
 
   /** Returns the first such change; null if there is none. */
   public static @Nullable String of(RunningProcess now, FormerMember former) {
-    Version version = ServiceStartRecord.parseVersion(former.version().replaceAll("-.*", ""));
+    Version version = Version.tryParse(former.version().replaceAll("-.*", ""));
     Launch launch = now.launch();
     if (version == null || launch == null) {
       return "the record of its version is damaged";

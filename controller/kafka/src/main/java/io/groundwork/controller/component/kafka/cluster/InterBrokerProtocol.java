@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +24,12 @@ public record InterBrokerProtocol(@Nullable Version spoken, Version wanted) {
     List<Broker> brokers = cluster.all();
     Version wanted =
         brokers.stream()
-            .map(b -> ServiceStartRecord.majorMinor(b.settings().version()))
+            .map(b -> b.settings().version().majorMinor())
             .min(Version::compareTo)
             .orElseThrow();
     List<Launch> running = cluster.launches().stream().filter(Launch::isRunning).toList();
     boolean given = brokers.stream().anyMatch(b -> b.settings().properties().containsKey(SETTING));
-    boolean old =
-        running.stream()
-            .anyMatch(s -> ServiceStartRecord.majorMinor(s.version()).compareTo(wanted) < 0);
+    boolean old = running.stream().anyMatch(s -> s.version().majorMinor().compareTo(wanted) < 0);
 
     if (given || !old || cluster.stage().hasControllers()) {
       return new InterBrokerProtocol(null, wanted);
@@ -53,6 +50,6 @@ public record InterBrokerProtocol(@Nullable Version spoken, Version wanted) {
 
   /** Returns the major and minor version of a property value: 3.9 for 3.9-IV0. */
   public static Version majorMinor(String value) {
-    return ServiceStartRecord.majorMinor(Version.parse(value));
+    return Version.parse(value).majorMinor();
   }
 }

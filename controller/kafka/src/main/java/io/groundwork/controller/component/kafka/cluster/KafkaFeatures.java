@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.cluster;
 
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,7 +66,7 @@ public final class KafkaFeatures {
 
   /** Returns the levels of a release by the name of the feature; null if it is unknown. */
   public static @Nullable Map<String, String> levels(Version release) {
-    return LEVELS.get(ServiceStartRecord.majorMinor(release).toString());
+    return LEVELS.get(release.majorMinor().toString());
   }
 
   /** Checks whether Kafka refuses to go from a level of the metadata to that of a release. */

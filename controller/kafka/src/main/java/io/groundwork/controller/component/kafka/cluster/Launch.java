@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
@@ -40,13 +41,13 @@ public record Launch(
 
   /** Reads the last start of a unit; null if there was none, or if its record is damaged. */
   static @Nullable Launch of(Facts facts, String unit) {
-    ServiceStartRecord record = ServiceStartRecord.of(facts, unit);
+    ServiceStartRecord record = new InstalledMachine(facts).lastStart(unit).orElse(null);
     Version version = record == null ? null : record.version(Broker.NAME);
     if (record == null || version == null) {
       return null;
     }
     String said = record.property(PROTOCOL);
-    Version protocol = said == null ? version : ServiceStartRecord.parseVersion(said);
+    Version protocol = said == null ? version : Version.tryParse(said);
     String minimum = record.property(MINIMUM);
     if (protocol == null || (minimum != null && !isMinimum(minimum))) {
       return null;
@@ -55,7 +56,7 @@ public record Launch(
     return new Launch(
         Starter.GROUNDWORK,
         version,
-        ServiceStartRecord.majorMinor(protocol),
+        protocol.majorMinor(),
         minimum == null ? 1 : Integer.parseInt(minimum),
         listens,
         listens || cgroups(unit).stream().anyMatch(facts::exists));
@@ -64,13 +65,12 @@ public record Launch(
   /** Describes a process of another installation by its properties. */
   static Launch byOthers(Version version, Map<String, String> properties, boolean isListening) {
     Version protocol =
-        ServiceStartRecord.parseVersion(
-            properties.getOrDefault(InterBrokerProtocol.SETTING, version.text()));
+        Version.tryParse(properties.getOrDefault(InterBrokerProtocol.SETTING, version.text()));
     String minimum = properties.getOrDefault(MinInsyncReplicas.SETTING, "1");
     return new Launch(
         Starter.OTHER,
         version,
-        ServiceStartRecord.majorMinor(protocol == null ? version : protocol),
+        (protocol == null ? version : protocol).majorMinor(),
         isMinimum(minimum) ? Integer.parseInt(minimum) : 1,
         isListening,
         isListening);

@@ -4,8 +4,8 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.ResultCache;
 import io.groundwork.inventory.value.Version;
@@ -97,13 +97,13 @@ public record RunningProcess(
 
   private static RunningProcess read(Facts facts, String unit, String file) {
     FormerMember former = facts.pendingTakeover(unit);
-    Version version = former == null ? null : ServiceStartRecord.parseVersion(former.version());
+    Version version = former == null ? null : Version.tryParse(former.version());
     if (former != null && version != null) {
       return startedByOthers(
           unit, version, former.propertiesWithWantedData(), Launch.isListening(facts, unit), facts);
     }
     return new RunningProcess(
-        unit, StartedProperties.of(facts, unit, file), Launch.of(facts, unit), facts);
+        unit, new InstalledMachine(facts).startedWith(unit, file), Launch.of(facts, unit), facts);
   }
 
   /**

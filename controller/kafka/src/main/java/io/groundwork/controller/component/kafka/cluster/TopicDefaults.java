@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.Host;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ public record TopicDefaults(int brokers, boolean exists, Map<String, String> kep
     // that equally many brokers have.
     for (Host host : hosts.stream().sorted(Comparator.comparing(Host::name)).toList()) {
       Facts of = facts.getOrDefault(host.name(), Facts.NONE);
-      exists |= BrokerId.hasRun(host, of) || ServiceStartRecord.of(of, Broker.UNIT) != null;
+      exists |= BrokerId.hasRun(host, of) || new InstalledMachine(of).hasStarted(Broker.UNIT);
       StartedProperties properties = RunningProcess.ofBroker(of).properties();
       if (properties.exists()) {
         seen.merge(started(properties), 1, Integer::sum);

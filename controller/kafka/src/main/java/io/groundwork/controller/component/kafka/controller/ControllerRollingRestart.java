@@ -10,7 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.FeatureDowngrade;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
@@ -165,7 +165,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   }
 
   private boolean hasRun(Controller controller) {
-    return ServiceStartRecord.of(planContext.facts(controller.host()), Controllers.UNIT) != null;
+    return new InstalledMachine(planContext.facts(controller.host())).hasStarted(Controllers.UNIT);
   }
 
   /**

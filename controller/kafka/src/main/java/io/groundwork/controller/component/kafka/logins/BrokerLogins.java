@@ -203,7 +203,9 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
         : others + ":" + LoginJar.of(planContext.inventory()).file().path();
   }
 
-String keysFile() {
-return KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host())).tmp() + KEYS_FILE;
-}
+  String keysFile() {
+    return KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host()))
+            .tmp()
+        + KEYS_FILE;
+  }
 }

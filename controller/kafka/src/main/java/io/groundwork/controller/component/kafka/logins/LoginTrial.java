@@ -1,10 +1,8 @@
 package io.groundwork.controller.component.kafka.logins;
 
-import io.groundwork.controller.component.shared.service.StartedProperties;
-import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.LoginQuery.SaslListener;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -15,6 +13,7 @@ import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.OAuthSettings.TestClient;
+import io.groundwork.controller.component.shared.service.StartedProperties;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +27,6 @@ import java.util.List;
 record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsServer)
     implements TrialGate {
   private static final int LOGIN_MILLIS = 20_000;
-
 
   @Override
   public String name() {
@@ -76,10 +74,10 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
                 oauth.audience(),
                 oauth.nameClaim(),
                 LOGIN_MILLIS)),
-        refusal -> realToken( nodeTrials));
+        refusal -> realToken(nodeTrials));
   }
 
-  private Verdict realToken( NodeTrials nodeTrials) {
+  private Verdict realToken(NodeTrials nodeTrials) {
     OAuthSettings oauth = logins.provider().settings();
     String refused = "an unsigned and a foreign token are refused; ";
     ProviderAnswers provider = new ProviderAnswers(logins);
@@ -87,7 +85,8 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
     if (!(keys instanceof Verdict.Pass)) {
       return untried(refused + "no real one was tried: " + keys.why());
     } else if (hasNoKeys(nodeTrials)) {
-      return new Verdict.NotYet("the host reaches the provider, but the broker has none of its keys");
+      return new Verdict.NotYet(
+          "the host reaches the provider, but the broker has none of its keys");
     }
     Verdict issuer = provider.checkIssuer(nodeTrials);
     if (!(issuer instanceof Verdict.Pass)) {
@@ -115,12 +114,13 @@ record LoginTrial(BrokerLogins logins, NetworkListener listener, boolean needsSe
   }
 
   /** A broker without keys refuses every token, so its refusal of forged ones proves nothing. */
-private boolean hasNoKeys(NodeTrials nodeTrials) {
-return nodeTrials.ask(host(), new NodeQuery.ConfigurationText(logins.keysFile(), LOGIN_MILLIS))
-.matches(file -> "0".equals(StartedProperties.parse(file.text()).get("count")));
-}
+  private boolean hasNoKeys(NodeTrials nodeTrials) {
+    return nodeTrials
+        .ask(host(), new NodeQuery.ConfigurationText(logins.keysFile(), LOGIN_MILLIS))
+        .matches(file -> "0".equals(StartedProperties.parse(file.text()).get("count")));
+  }
 
-private Verdict ticket(NodeTrials nodeTrials) {
+  private Verdict ticket(NodeTrials nodeTrials) {
     KerberosChecks checks = new KerberosChecks(logins);
     LoginQuery.ServiceKey key = logins.realm().key(listener);
     try {

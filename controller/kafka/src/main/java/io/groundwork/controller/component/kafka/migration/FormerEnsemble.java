@@ -19,8 +19,8 @@ import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
@@ -70,7 +70,8 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
         planContext,
         inventory.hosts().values().stream()
             .filter(host -> isLeft && planContext.facts().containsKey(host.name()))
-            .filter(host -> ServiceStartRecord.of(planContext.facts(host), ZooKeeper.UNIT) != null)
+            .filter(
+                host -> new InstalledMachine(planContext.facts(host)).hasStarted(ZooKeeper.UNIT))
             .toList());
   }
 
@@ -147,7 +148,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
 
   private NodeQuery.@Nullable Srvr srvr(Host host) {
     StartedProperties started =
-        StartedProperties.of(planContext.facts(host), ZooKeeper.UNIT, CONFIG);
+        new InstalledMachine(planContext.facts(host)).startedWith(ZooKeeper.UNIT, CONFIG);
     for (String property : List.of(PLAIN, ENCRYPTED)) {
       String port = started.get(property);
       if (port != null && port.matches("[0-9]{1,5}")) {

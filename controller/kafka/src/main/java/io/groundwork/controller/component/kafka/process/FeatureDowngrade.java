@@ -11,7 +11,6 @@ import io.groundwork.controller.component.kafka.cluster.KafkaFeatures;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataStore;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
@@ -90,7 +89,7 @@ public final class FeatureDowngrade {
   /** Refuses lower features than Kafka would go back to. It asks only if newer software runs. */
   public static void checkSetting(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
     Version wanted = brokers.all().get(0).settings().features();
-    if (wanted == null || !runsNewerThan(brokers, ServiceStartRecord.majorMinor(wanted))) {
+    if (wanted == null || !runsNewerThan(brokers, wanted.majorMinor())) {
       return;
     }
     int level =
@@ -114,13 +113,13 @@ public final class FeatureDowngrade {
   private static boolean runsNewerThan(Brokers brokers, Version release) {
     return brokers.launches().stream()
         .map(Launch::version)
-        .map(ServiceStartRecord::majorMinor)
+        .map(Version::majorMinor)
         .anyMatch(running -> running.compareTo(release) > 0);
   }
 
   private static Version oldest(Brokers brokers) {
     return brokers.all().stream()
-        .map(broker -> ServiceStartRecord.majorMinor(broker.settings().version()))
+        .map(broker -> broker.settings().version().majorMinor())
         .min(Version::compareTo)
         .orElseThrow();
   }

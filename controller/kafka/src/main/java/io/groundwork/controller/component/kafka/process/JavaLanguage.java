@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import java.util.List;
 
 /**
@@ -32,8 +32,7 @@ final class JavaLanguage {
         facts.find(new FactRequest.Locales()).stream()
             .flatMap(locales -> locales.names().stream())
             .anyMatch(name -> name.matches("(tr|az|turkish)([_.@].*)?"));
-    ServiceStartRecord started = ServiceStartRecord.of(facts, unit);
-    return isAffected || (started != null && ENGLISH.equals(started.property(PROPERTY)))
+    return isAffected || ENGLISH.equals(new InstalledMachine(facts).startedProperty(unit, PROPERTY))
         ? List.of("-D" + PROPERTY + "=" + ENGLISH)
         : List.of();
   }

@@ -7,7 +7,6 @@ import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.shared.service.PropertyChange;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,7 +49,7 @@ public final class TakeoverValues {
 
   /** Returns the values that change when a process goes back to its former installation. */
   public static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {
-    Version version = ServiceStartRecord.parseVersion(former.version().replaceAll("-.*", ""));
+    Version version = Version.tryParse(former.version().replaceAll("-.*", ""));
     // A hand-back to an unknown version is refused.
     return version == null
         ? List.of()

@@ -15,7 +15,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
@@ -160,7 +160,7 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                         && !hosts.isAway(host, quorum))
             .filter(
                 host ->
-                    ServiceStartRecord.of(hosts.facts(host), unit) != null
+                    new InstalledMachine(hosts.facts(host)).hasStarted(unit)
                         && hosts.facts(host).pendingTakeover(unit) == null
                         && !HostData.of(hosts.facts(host)).isGuardClosed(unit))
             .forEach(

@@ -7,7 +7,7 @@ import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.ReleasedSamples;
 import java.io.IOException;
@@ -44,7 +44,8 @@ class ReleasedNodeRecordsTest {
     assertThat(broker.directories()).containsExactly("/var/lib/kafka");
     assertThat(broker.listeners().values()).singleElement().hasToString("10.77.0.11:9092");
     assertThat(controller.listeners().values()).singleElement().hasToString("10.77.0.11:9093");
-    assertThat(ServiceStartRecord.of(facts, "kafka.service").version("kafka")).hasToString("4.4.0");
+    assertThat(new InstalledMachine(facts).startedVersion("kafka.service", "kafka"))
+        .hasToString("4.4.0");
   }
 
   @Test

@@ -235,16 +235,17 @@ class LoginChecksTest {
   }
 
   @Test
-void theTrialWaitsUntilTheBrokerHasStoredKeys() throws IOException {
-PlanContextBuilder cluster = company.running();
-servers.answers.put(NodeQuery.ConfigurationText.class, new Answer.Text("count=0\n"));
-assertThat(trial(cluster, "oauth").attempt(servers)).isInstanceOf(Verdict.NotYet.class);
+  void theTrialWaitsUntilTheBrokerHasStoredKeys() throws IOException {
+    PlanContextBuilder cluster = company.running();
+    servers.answers.put(NodeQuery.ConfigurationText.class, new Answer.Text("count=0\n"));
+    assertThat(trial(cluster, "oauth").attempt(servers)).isInstanceOf(Verdict.NotYet.class);
 
-servers.answers.put(NodeQuery.ConfigurationText.class, new Answer.Text("count=2\n"));
-assertThat(trial(cluster, "oauth").attempt(servers)).isInstanceOf(Verdict.Pass.class);
-}
+    servers.answers.put(NodeQuery.ConfigurationText.class, new Answer.Text("count=2\n"));
+    assertThat(trial(cluster, "oauth").attempt(servers)).isInstanceOf(Verdict.Pass.class);
+  }
 
-@Test void theProofSaysWhetherARealTokenWasTried() throws IOException {
+  @Test
+  void theProofSaysWhetherARealTokenWasTried() throws IOException {
     PlanContextBuilder cluster = company.running();
     assertThat(trial(cluster, "oauth").attempt(servers).toString()).contains("no test_client");
 

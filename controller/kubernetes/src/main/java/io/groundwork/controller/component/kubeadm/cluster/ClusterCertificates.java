@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.resource.KubernetesCertificates;
 import io.groundwork.agent.resource.Resource;
@@ -51,7 +50,6 @@ public final class ClusterCertificates {
 
   public static List<FactRequest<?>> requests() {
     List<FactRequest<?>> requests = new ArrayList<>(KEYS);
-    requests.add(new PathState(KubernetesCertificates.STARTED));
     Stream.concat(CertificateFile.RENEWED.stream(), CertificateFile.AUTHORITIES.stream())
         .forEach(file -> requests.add(request(file)));
     return requests;
@@ -100,7 +98,7 @@ public final class ClusterCertificates {
     List<KubeNode> due = controlPlanes.stream().filter(ClusterCertificates::needsRenewal).toList();
     List<KubeNode> expired = due.stream().filter(ClusterCertificates::hasExpired).toList();
     List<KubeNode> interrupted =
-        due.stream().filter(node -> node.has(KubernetesCertificates.STARTED)).toList();
+        due.stream().filter(node -> node.installed().isRenewingKubernetesCertificates()).toList();
     List<KubeNode> urgent =
         due.stream().filter(node -> expired.contains(node) || interrupted.contains(node)).toList();
     List<Stage> renewals = new ArrayList<>();
@@ -134,7 +132,7 @@ public final class ClusterCertificates {
 
   private static boolean needsRenewal(KubeNode node) {
     return hasKeys(node)
-        && (node.has(KubernetesCertificates.STARTED)
+        && (node.installed().isRenewingKubernetesCertificates()
             || firstDue(node, CertificateFile.RENEWED).isPresent());
   }
 

@@ -25,7 +25,7 @@ final class UpgradePreflight {
    */
   void check(Optional<Version> raisedTo) {
     try {
-      versions.readRecord();
+      versions.node().installed().kubernetesUpgrade();
     } catch (IOException e) {
       check.error(
           String.valueOf(e.getMessage()),

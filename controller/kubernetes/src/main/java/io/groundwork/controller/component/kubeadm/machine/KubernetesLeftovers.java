@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
 import io.groundwork.agent.facts.Facts.FileFact;
-import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
 import java.util.List;
@@ -45,7 +44,6 @@ public final class KubernetesLeftovers {
     Stream<String> others =
         Stream.of(
             KubeNode.MEMBER,
-            KubernetesMember.STARTED,
             KUBERNETES + "bootstrap-kubelet.conf",
             KUBERNETES + "pki/ca.crt",
             MANIFESTS,

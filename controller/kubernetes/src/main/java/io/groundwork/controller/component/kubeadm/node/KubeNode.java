@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Runtime;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
@@ -82,7 +83,7 @@ public record KubeNode(
     boolean isPart =
         kubelet != null
             && settings(host).controlPlane()
-            && facts.exists(KubernetesMember.STARTED)
+            && new InstalledMachine(facts).isJoiningKubernetes()
             && !(facts.smallText(MEMBER).orElse("").contains(KubernetesMember.LAST_CERTIFICATE)
                 && facts.exists(KubernetesMember.ETCD));
     return kubelet != null && !isPart;
@@ -93,7 +94,11 @@ public record KubeNode(
    * attempt.
    */
   public boolean isInterrupted() {
-    return has(KubernetesMember.STARTED);
+    return installed().isJoiningKubernetes();
+  }
+
+  public InstalledMachine installed() {
+    return new InstalledMachine(facts());
   }
 
   /** Returns the name that a host has as a node; Kubernetes does not allow capital letters. */

@@ -2,13 +2,12 @@ package io.groundwork.controller.component.kubeadm.node;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.FactRequest.ProgramVersion;
 import io.groundwork.agent.resource.UpgradeRecord;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
-import io.groundwork.agent.store.RecordStore;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +35,8 @@ public record NodeVersion(KubeNode node) {
       Pattern.compile("(?::|Kubernetes )v([0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4})");
 
   public static List<FactRequest<?>> requests() {
-    List<FactRequest<?>> requests = PathState.of(List.of(UpgradeRecord.PATH));
+    List<FactRequest<?>> requests = new ArrayList<>(IMAGES);
     requests.addAll(List.of(PACKAGED_KUBELET, LINKED_KUBELET, EtcdUpgradeCheck.IMAGE));
-    requests.addAll(IMAGES);
     return requests;
   }
 
@@ -61,20 +59,10 @@ public record NodeVersion(KubeNode node) {
   /** Returns the record of an unfinished upgrade. The preflight refuses one that is unreadable. */
   public Optional<UpgradeRecord> record() {
     try {
-      return readRecord();
+      return node.installed().kubernetesUpgrade();
     } catch (IOException e) {
       return Optional.empty();
     }
-  }
-
-  public Optional<UpgradeRecord> readRecord() throws IOException {
-    String text = node.facts().smallText(UpgradeRecord.PATH).orElse(null);
-    if (text == null && node.has(UpgradeRecord.PATH)) {
-      throw new IOException(UpgradeRecord.PATH + " cannot be read, or is too large");
-    }
-    return text == null
-        ? Optional.empty()
-        : Optional.of(RecordStore.parse(UpgradeRecord.PATH, text, UpgradeRecord::parse));
   }
 
   /** Returns the version from which an upgrade starts, or has started; empty if it is unknown. */

@@ -1,4 +1,4 @@
-package io.groundwork.controller.component.shared.service;
+package io.groundwork.controller.component.shared.installed;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.MemberComponent;
@@ -25,7 +25,7 @@ public record UnlistedMember(Host host, String role, List<Integer> ports) {
                 .toList();
         if (!ports.isEmpty()
             && !host.has(role)
-            && ServiceStartRecord.of(facts, unit(role)) != null) {
+            && new InstalledMachine(facts).hasStarted(unit(role))) {
           all.add(new UnlistedMember(host, role, ports));
         }
       }
