@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import io.groundwork.probe.mirror.MirrorAdminPacker;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.KafkaAdmins;
@@ -27,7 +28,7 @@ final class ConnectHandlers {
     addMirrors();
   }
 
-  private void addMirrors() {
+  private void addMirrors() { table.on(MirrorQuery.PackAdmin.class, (q, time) -> MirrorAdminPacker.pack());
     table.on(MirrorQuery.ReadSource.class, (q, time) -> new MirrorQueries(time).source(q));
     table.on(MirrorQuery.ReadTarget.class, (q, time) -> new MirrorQueries(time).target(q));
     table.on(

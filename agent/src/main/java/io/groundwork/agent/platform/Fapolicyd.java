@@ -12,7 +12,7 @@ public final class Fapolicyd {
   /** The directories below /opt from which services run programs and jars. */
   private static final String PROGRAMS =
       "jdk zookeeper kafka kafka-plugins kafka-connect-plugins groundwork-login jmx-agent node-exporter"
-          + " cni cni-plugins containerd runc crictl kubeadm kubelet kubectl helm";
+          + " groundwork-mirror cni cni-plugins containerd runc crictl kubeadm kubelet kubectl helm";
 
   /** The directories below /var/cache into which services unpack native libraries. */
   private static final String LIBRARIES = "zookeeper kafka kafka-controller kafka-connect";

@@ -27,7 +27,10 @@ public sealed interface MirrorQuery<A extends Answer> extends NodeQuery<A>, Node
    */
   record Site(RestEndpoint worker, String libraries) {}
 
-  record ReadSource(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
+  /** Asks for the jar with MirrorMaker's admin client, in Base64. */
+record PackAdmin(int timeoutMillis) implements MirrorQuery<Answer.Text>, ReadOnly<Answer.Text> {}
+
+record ReadSource(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
       implements MirrorQuery<MirrorAnswer.Contact>, ReadOnly<MirrorAnswer.Contact> {}
 
   record ReadTarget(ClusterLogin target, MirrorSelection selection, int timeoutMillis)

@@ -71,7 +71,7 @@ public sealed interface Resource
         CopiedDataSetAside,
         EtcdDataSetAside,
         FilesSetAside,
-        MetadataReplaced,
+        MetadataReplaced, MirrorAdminJar,
         HeldPackages,
         KubeadmUpgrade,
         KubeletUpgrade,

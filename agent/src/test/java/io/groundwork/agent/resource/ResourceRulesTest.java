@@ -78,7 +78,7 @@ class ResourceRulesTest {
         new File("/etc/kafka/server.properties", "broker.id=1\n", "root", "kafka", "0640", false),
         new File("/etc/kafka/password", "geheim\n", "kafka", "kafka", "0600", true),
         new BinaryFile("/etc/kafka/keytab", "BQL/", "kafka", "0640"),
-        new BinaryFile.Reverted("/etc/kafka/keytab"),
+        new BinaryFile.Reverted("/etc/kafka/keytab"), new MirrorAdminJar("/etc/kafka/admin.jar"),
         new FileCopy("/etc/kafka/copy", "/etc/kafka/password", "kafka"),
         new FileCopy.Reverted("/etc/kafka/copy", "/etc/kafka/password"),
         KeyStoresTest.stores("/etc/kafka"),

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect;
 
+import io.groundwork.controller.component.Gate;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
@@ -28,7 +29,7 @@ import java.util.Optional;
 
 /**
  * Compares the inventory with the connectors that the cluster has. The review does so if it can ask
- * a worker or a broker. After a stop, two gates take its place.
+ * a worker or a broker. After a stop, gates take its place.
  */
 record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConnector> wanted) {
   void review(NodeQueries nodeQueries, Findings findings) {
@@ -50,13 +51,13 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
     }
   }
 
-  /** Returns the gate before stopped workers get new files. */
+  /** Returns the gates before stopped workers get new files. */
   Optional<Phase> beforeStart() {
     boolean mayHaveMirror =
         !ListedMirror.all(planContext.inventory()).isEmpty()
             && !workers.brokers().isNew(planContext);
-    return (hasRun() || mayHaveMirror) && workers.running().isEmpty()
-        ? Optional.of(new BeforeStart(this).phase())
+    DeferredCheck edits = new BeforeStart(this); List<Gate> gates = mayHaveMirror ? List.of(edits, new PositionsKept(this)) : List.of(edits); return (hasRun() || mayHaveMirror) && workers.running().isEmpty()
+        ? Optional.of(edits.phase().withGates(gates))
         : Optional.empty();
   }
 
@@ -109,14 +110,7 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
     @Override
     public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
       Workers workers = guard.workers();
-      Map<String, ConnectorState> stored = guard.read(nodeQueries);
-      List<Finding> found = new ArrayList<>(guard.ofWorkers(stored));
-      // A stored connector starts with the workers, before the next gate.
-      for (Mirror mirror : Mirror.all(guard.planContext().inventory(), workers)) {
-        if (stored.containsKey(mirror.selection().messagesConnector())) {
-          new LostPositions(mirror, nodeQueries).find(true).ifPresent(found::add);
-        }
-      }
+      List<Finding> found = new ArrayList<>(guard.ofWorkers(guard.read(nodeQueries)));
       if (!ClusterTopics.canBeRead(workers.brokers())) {
         UnlistedWorkers.refusal(UnlistedWorkers.read(workers.brokers(), workers.all(), nodeQueries))
             .ifPresent(found::add);
@@ -125,7 +119,27 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
     }
   }
 
-  private record BeforeConnectors(ConnectorGuard guard) implements DeferredCheck {
+  /** A stored connector starts with the workers, whichever command starts them. */
+private record PositionsKept(ConnectorGuard guard) implements DeferredCheck {
+@Override public String name() { return "mirrors have their positions"; }
+
+@Override public String component() { return Worker.NAME; }
+
+@Override public boolean guardsEveryStart() { return true; }
+
+@Override public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
+Map<String, ConnectorState> stored = guard.read(nodeQueries);
+List<Finding> found = new ArrayList<>();
+for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
+if (stored.containsKey(mirror.selection().messagesConnector())) {
+new LostPositions(mirror, nodeQueries).find(true).ifPresent(found::add);
+}
+}
+return found;
+}
+}
+
+private record BeforeConnectors(ConnectorGuard guard) implements DeferredCheck {
     @Override
     public String name() {
       return "connectors may change";

@@ -61,7 +61,7 @@ class KafkaConnectComponentTest {
         .contains(
             "User=kafka-connect", "NoNewPrivileges=true", "/etc/kafka-connect/log4j.properties")
         .contains(
-            "-cp /opt/kafka-connect/3.9.1/libs/* org.apache.kafka.connect.cli.ConnectDistributed");
+            "-cp /opt/kafka-connect/3.9.1/libs/*:/opt/groundwork-mirror/admin-1.jar org.apache.kafka.connect.cli.ConnectDistributed");
     assertThat(cluster.start().workers().on("c1").startedVersion()).hasToString("3.9.1");
   }
 

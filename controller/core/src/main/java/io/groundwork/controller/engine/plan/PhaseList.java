@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.plan;
 
+import io.groundwork.controller.component.Gate;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Takeover;
@@ -95,7 +96,21 @@ public record PhaseList(List<Phase> phases) {
     return new PhaseList(List.copyOf(byComponent.values()));
   }
 
-  /** Returns the phases that a reset reverts on these hosts; see {@link #of}. */
+  /** Returns the {@link #services}, each after the gates that guard every start of them. */
+public PhaseList guardedServices(BiFunction<String, Service, Resource> as) {
+List<Phase> all = new ArrayList<>();
+for (Phase start : services(as).phases()) {
+List<Gate> guards = phases.stream().flatMap(phase -> phase.gates().stream())
+.filter(gate -> gate.guardsEveryStart() && gate.component().equals(start.component())).toList();
+if (!guards.isEmpty() && !start.resourcesByHost().isEmpty()) {
+all.add(new Phase(start.component(), "Review", Map.of()).withGates(guards));
+}
+all.add(start);
+}
+return new PhaseList(all);
+}
+
+/** Returns the phases that a reset reverts on these hosts; see {@link #of}. */
   public static PhaseList installed(
       RunInputs runInputs,
       PlanContext planContext,

@@ -111,7 +111,7 @@ public interface IntendedChange {
         RunContext context, PlanContext hosts, BiFunction<String, Service, Resource> as) {
       Planner planner = new Planner(context);
       ClusterPlan whole = planner.plan(hosts);
-      return new OfServices(planner.plan(whole.phaseList().services(as), hosts), whole);
+      return new OfServices(planner.plan(whole.phaseList().guardedServices(as), hosts), whole);
     }
 
     /** Also checks the members that restart although they match the inventory. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
+import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
@@ -122,7 +123,13 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
     return own == null ? machine.startedVersion(UNIT, Broker.NAME) : own;
   }
 
-  /** Checks whether it listened when the facts were read. */
+  /** Checks whether it was last started without {@link MirrorAdminJar}, as by version 1.3.0. */
+public boolean lacksMirrorAdmin() {
+ServiceStartRecord record = ServiceStartRecord.of(facts, UNIT);
+return record != null && !record.unitFile().contains(MirrorAdminJar.DIRECTORY);
+}
+
+/** Checks whether it listened when the facts were read. */
   public boolean isRunning() {
     return facts.listeners().stream().anyMatch(listener -> listener.unit().equals(UNIT));
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
+import io.groundwork.agent.resource.MirrorAdminJar;
 import static io.groundwork.agent.mirror.TopicConfigs.AFTER;
 import static io.groundwork.agent.mirror.TopicConfigs.BEFORE;
 import static io.groundwork.agent.mirror.TopicConfigs.DIFFERENCE;
@@ -58,7 +59,18 @@ record CopyRules(KafkaSettings standby) {
             : "source");
   }
 
-  private boolean hasDefault(String expression) {
+  /** Returns the connector's settings with which the copies that MirrorMaker creates accept any message. */
+Map<String, String> forMirrorAdmin() {
+Map<String, String> settings = new TreeMap<>(Map.of("forwarding.admin.class", MirrorAdminJar.CLASS));
+String minimum = "target.admin." + MirrorAdminJar.MINIMUM;
+settings.put(minimum + MESSAGE_BYTES, Integer.toString(LARGEST_MESSAGE));
+for (String limit : hasTwoTimestampLimits() ? List.of(AFTER, BEFORE) : List.of(DIFFERENCE)) {
+settings.put(minimum + limit, NO_LIMIT);
+}
+return settings;
+}
+
+private boolean hasDefault(String expression) {
     return standby.properties().keySet().stream().anyMatch(name -> name.matches(expression));
   }
 

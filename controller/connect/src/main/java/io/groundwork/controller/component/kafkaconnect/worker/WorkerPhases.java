@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
+import io.groundwork.agent.resource.MirrorAdminJar;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
@@ -103,17 +105,33 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
       files.addAll(WorkerIdentity.files(planContext.inventory(), worker));
     }
     ArchiveFile archive = planContext.archive(release.archive().location());
-    return new TarballService(
-            NAME, release.version(), archive, unit(worker, process, plugins, agent))
+    List<Resource> directories = new ArrayList<>(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)));
+String libraries = worker.home() + "/libs/*";
+ServiceUnit unit = unit(worker, process, plugins, agent, libraries);
+if (getsMirrorAdmin(worker, unit)) {
+unit = unit(worker, process, plugins, agent, libraries + ":" + MirrorAdminJar.PATH);
+directories.add(new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false));
+directories.add(new MirrorAdminJar(MirrorAdminJar.PATH));
+}
+return new TarballService(NAME, release.version(), archive, unit)
         .sharingProgram(release.product())
         .data(List.of(Worker.DATA))
-        .directories(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)))
+        .directories(directories)
         .configuration(files)
         .takingOver(worker.facts());
   }
 
-  private ServiceUnit unit(
-      Worker worker, KafkaProcess process, PluginSet plugins, @Nullable JmxAgent agent) {
+  /**
+* The jar is worth no restart, so a worker of an earlier release gets it with the next change of its unit. No worker may be away then: it would return without the jar, and fail its tasks.
+*/
+private boolean getsMirrorAdmin(Worker worker, ServiceUnit without) {
+ServiceStartRecord started = ServiceStartRecord.of(worker.facts(), Worker.UNIT);
+return started == null || !worker.lacksMirrorAdmin()
+ || (!started.unitFile().contains(without.marker()) && workers.reachable().size() == workers.all().size());
+}
+
+private ServiceUnit unit(
+      Worker worker, KafkaProcess process, PluginSet plugins, @Nullable JmxAgent agent, String classPath) {
     ConnectSettings settings = worker.settings();
     List<String> inputs = new ArrayList<>(process.inputs(Worker.PROPERTIES, agent));
     if (worker.login() == Worker.Login.SCRAM) {
@@ -125,7 +143,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
             Stream.concat(Stream.of(plugins.option()), worker.loginOptions().stream()).toList(),
             agent,
             process.withLanguage(worker.facts(), settings.jvmOptions()));
-    arguments.addAll(List.of("-cp", worker.home() + "/libs/*", MAIN, Worker.PROPERTIES));
+    arguments.addAll(List.of("-cp", classPath, MAIN, Worker.PROPERTIES));
     return new JavaUnitBuilder(NAME, NAME)
         .describedAs("Kafka Connect worker", "https://kafka.apache.org/documentation/#connect")
         .after(worker.host().has(Broker.NAME) ? List.of(Broker.UNIT) : List.of())

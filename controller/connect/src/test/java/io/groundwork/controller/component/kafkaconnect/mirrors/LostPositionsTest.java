@@ -1,5 +1,16 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.agent.query.ConnectAnswer;
+import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.controller.fixture.FakeTopicCluster;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,6 +101,24 @@ class LostPositionsTest {
   }
 
   @Test
+void startChecksThePositionsBeforeTheWorkers() {
+stopWorkers();
+clusters.standby.facts("node1").file(ServiceStartRecord.path(Broker.UNIT), "-cp /opt/kafka/4.4.0/libs/*");
+FakeTopicCluster kafka = new FakeTopicCluster();
+kafka.topic(WorkerTopic.CONFIGS.topic());
+clusters.answers.put(MirrorQuery.ReadConfigTopic.class, new ConnectAnswer.Connectors(clusters.workers.present));
+NodeQueries standby = (host, query) -> query instanceof TopicQuery.Describe ? kafka.answer(host, query) : answer(host, query);
+
+List<Phase> start = new PhaseList(clusters.standby.phases(Worker.NAME)).guardedServices((host, service) -> service).phases();
+
+assertThat(start).map(Phase::title).containsExactly("Review", "Start");
+Gate gate = start.get(0).gates().get(0);
+assertThat(gate.check(standby)).isInstanceOf(Verdict.Never.class).asString().contains("a second time into orders");
+filled = List.of();
+assertThat(gate.check(standby)).isInstanceOf(Verdict.Pass.class);
+}
+
+@Test
   void anOwnTopicThatOnlyAStarMatchesIsNoCopy() {
     clusters.standby.set(MirrorClusters.PROD + "/topics", "['*']");
     clusters.install();
