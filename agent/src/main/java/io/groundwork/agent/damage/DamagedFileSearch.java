@@ -25,7 +25,7 @@ public final class DamagedFileSearch {
   public static Answer answer(DamagedFiles.Query query, NodeView node) {
     DataFiles files = new DataFiles(node, Duration.ofMillis(query.timeoutMillis() / 2));
     try {
-      if (query.occasion() == DamagedFiles.Occasion.LOG_LOST && !hasLostLog(query, files)) {
+      if (query.occasion() != DamagedFiles.Occasion.ALWAYS && !hasLostLog(query, files)) {
         return DamagedFiles.NONE;
       }
       List<DamagedFile> found = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class DamagedFileSearch {
             case "kafka.service" -> new KafkaFiles(files, query.directories()).ofBroker();
             case "kafka-controller.service" ->
                 new KafkaFiles(files, query.directories()).ofController();
-            case "zookeeper.service" -> new ZooKeeperFiles(files, query.directories()).find();
+            case "zookeeper.service" -> ofZooKeeper(query, files).find();
             default -> List.of();
           });
       return query.segments() == Segments.NONE || !query.unit().equals("kafka.service")
@@ -49,10 +49,14 @@ public final class DamagedFileSearch {
     }
   }
 
-  private static boolean hasLostLog(DamagedFiles.Query query, DataFiles files) throws IOException {
+  private static ZooKeeperFiles ofZooKeeper(DamagedFiles.Query query, DataFiles files) {
+return new ZooKeeperFiles(files, query.directories(), query.occasion() == DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+}
+
+private static boolean hasLostLog(DamagedFiles.Query query, DataFiles files) throws IOException {
     return switch (query.unit()) {
       case "kafka.service" -> new KafkaFiles(files, query.directories()).emptiedLog().isPresent();
-      case "zookeeper.service" -> !new ZooKeeperFiles(files, query.directories()).gaps().isEmpty();
+      case "zookeeper.service" -> !ofZooKeeper(query, files).gaps().isEmpty();
       default -> false;
     };
   }

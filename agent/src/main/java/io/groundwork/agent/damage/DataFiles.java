@@ -1,5 +1,7 @@
 package io.groundwork.agent.damage;
 
+import java.util.Collection;
+import java.util.stream.Stream;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.data.RecordedDirectory;
@@ -90,10 +92,12 @@ final class DataFiles {
     return false;
   }
 
-  /** Returns the names of the transaction logs that ZooKeeper needed when it last stopped. */
-  List<String> neededAtStop(QuorumLogs logs) throws IOException {
-    return logs.neededAtStop(node);
-  }
+  /** Returns the names of the transaction logs that ZooKeeper is known to need. */
+List<String> needed(QuorumLogs logs, Collection<String> snapshots) throws IOException {
+return Stream.concat(logs.neededAtStop(node).stream(), logs.neededSinceStart(snapshots, node).stream()).toList();
+}
+
+List<String> deletedWhileOpen(QuorumLogs logs) throws IOException { return logs.deletedWhileOpen(node); }
 
   boolean hasHadLog(QuorumLogs logs) throws IOException {
     return logs.hasHadLog(node);

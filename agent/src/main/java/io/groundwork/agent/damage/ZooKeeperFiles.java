@@ -1,5 +1,7 @@
 package io.groundwork.agent.damage;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
@@ -25,8 +27,9 @@ import java.util.zip.Adler32;
  * and the transaction logs from there on. A log that is only cut short does not stop it.
  *
  * @param directories its data directory, and then that of the transaction logs if that differs
+ * @param isRunning whether to look at the open files of its process, too
  */
-record ZooKeeperFiles(DataFiles files, List<String> directories) {
+record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunning) {
   private static final String VERSION = "version-2";
   private static final Pattern SNAPSHOT =
       Pattern.compile("snapshot\\.([0-9a-f]{1,15})(\\.gz|\\.snappy)?");
@@ -79,16 +82,23 @@ record ZooKeeperFiles(DataFiles files, List<String> directories) {
     return found;
   }
 
-  /**
-   * Returns the names of the missing logs that were needed at the last stop. A member without any
-   * log may copy from a leader. One with a gap would keep the gap.
-   */
-  List<String> gaps() throws IOException {
-    List<String> present = files.names(directories.get(directories.size() - 1), VERSION);
-    return present.stream().noneMatch(LOG.asMatchPredicate())
-        ? List.of()
-        : files.neededAtStop(NOTED).stream().filter(name -> !present.contains(name)).toList();
-  }
+/**
+* Returns the names of the missing logs that the member needs. A stopped one without any log may copy from a leader. One with a gap would keep the gap.
+*/
+List<String> gaps() throws IOException {
+String logs = directories.get(directories.size() - 1);
+Set<String> needed = new LinkedHashSet<>(isRunning ? files.deletedWhileOpen(NOTED) : List.of());
+NavigableMap<Long, String> present = byZxid(logs, LOG);
+NavigableMap<Long, String> snapshots = byZxid(directories.get(0), SNAPSHOT);
+if (!present.isEmpty()) {
+needed.addAll(files.needed(NOTED, snapshots.values()));
+}
+needed.removeAll(Set.copyOf(files.names(logs, VERSION)));
+// Within an epoch, the ids of transactions have no gaps.
+long next = last(snapshots) + 1;
+boolean beginsLate = !present.isEmpty() && !snapshots.isEmpty() && present.firstKey() > next && present.firstKey() >> 32 == next >> 32;
+return needed.isEmpty() && beginsLate && files.hasHadLog(NOTED) ? List.of("log." + Long.toHexString(next)) : List.copyOf(needed);
+}
 
   /** Without its id, too, the member is one that has lost its disk. The damaged file goes last. */
   private static List<Part> all(Part id, String intact, String damaged) {

@@ -27,7 +27,7 @@ public record DataGuard(DataRecord record) {
       # Written by Groundwork. data-guard UNIT fails if a data directory of the unit is gone.
       # An NFS export that is gone is commented out instead, so that the others are served.
       # data-guard --stopped UNIT notes how far a broker's partitions reach, and a member's logs.
-      # data-guard --running UNIT notes only that a member has a log.
+      # data-guard --running UNIT notes what a running member has, and a log that it has lost.
       case $1 in --stopped) stopped=yes && shift ;; --running) running=yes && shift ;; esac
       record=${2:-/var/lib/groundwork/data}
       exports=${3:-/etc/exports.d/groundwork.exports}
@@ -37,9 +37,9 @@ public record DataGuard(DataRecord record) {
       noted=$record-offsets
       [ -f "$record" ] || exit 0
       """
-          + QuorumLogs.SCRIPT
+          + QuorumLogs.SCRIPT + CheckpointTimes.SCRIPT
           + """
-      [ -z "${running-}" ] || { note_logs; exit 0; }
+      [ -z "${running-}" ] || { note_logs; note_checkpoints; exit 0; }
 
       # Prints the partition, the high watermark and the directory of each replica.
       offsets() {
@@ -52,6 +52,7 @@ public record DataGuard(DataRecord record) {
       if [ -n "${stopped-}" ]; then
         note_logs
         [ "$1" = kafka.service ] || exit 0
+        has_crashed || rm -f "$checkpoints"
         [ -e "$noted" ] || { { echo format=1 && offsets; true; } >"$noted.new" && mv "$noted.new" "$noted"; }
         exit
       fi
@@ -160,13 +161,19 @@ public record DataGuard(DataRecord record) {
         touch "$held" || touch "$held_in_memory"
         failed=1
       fi
+      if [ "$failed/$1" = 0/kafka.service ] && [ -n "$(older_than_crash)" ]; then
+        echo "data-gone: $(older_than_crash | head -n 1) is older than at the machine's crash. When all files are back, run groundwork start." >&2
+        touch "$held" || touch "$held_in_memory"
+        failed=1
+      fi
       if [ "$failed/$1" = 0/kafka-controller.service ] && [ -n "$(lost_log)" ]; then
         echo "data-gone: $(lost_log) has no metadata log beside it. Run groundwork status." >&2
         touch "$held" || touch "$held_in_memory"
         failed=1
       fi
-      if [ $failed = 0 ] && [ -n "$(lost_logs)" ]; then
-        echo "data-gone: $1 has lost the log $(lost_logs | head -n 1). Run groundwork status." >&2
+      if [ $failed = 0 ] && [ -n "$(lost_logs; late_log)" ]; then
+        note_logs
+        echo "data-gone: $1 has lost the log $({ lost_logs; late_log; } | head -n 1). Run groundwork status." >&2
         touch "$held" || touch "$held_in_memory"
         failed=1
       fi
@@ -176,7 +183,7 @@ public record DataGuard(DataRecord record) {
       fi
 
       [ "$failed/$1" != 0/kafka.service ] || rm -f "$noted"
-      [ $failed != 0 ] || note_logs
+      [ $failed != 0 ] || { note_logs; note_checkpoints; }
       if [ "$lines" != "$before" ]; then
         printf '%s\\n' "$lines" >"$exports.new" && mv "$exports.new" "$exports" || exit 1
         # As in the server's own unit, another export that fails does not stop the server.
@@ -187,10 +194,7 @@ public record DataGuard(DataRecord record) {
 
   /** Returns the files by path; none for a record without directories in use. */
   public Map<String, String> files() {
-    return files(BrokerStopLimit.LINE);
-  }
-
-  private Map<String, String> files(String brokerStop) {
+    
     Map<String, String> files = new LinkedHashMap<>();
     for (RecordedDirectory entry : record.entries()) {
       DataDirectory directory = entry.directory();
@@ -198,7 +202,7 @@ public record DataGuard(DataRecord record) {
         files.put(PROGRAM, SCRIPT);
         files.put(
             "/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN,
-            dropIn(directory, brokerStop));
+            dropIn(directory)); if (directory.unit().equals(OffsetsAtStop.UNIT)) { files.put(BrokerStopLimit.PATH, BrokerStopLimit.TEXT); }
       }
     }
     return files;
@@ -207,30 +211,25 @@ public record DataGuard(DataRecord record) {
   /** Returns those of them that the node does not have like this. */
   public Map<String, String> outdated(NodeView node) throws IOException {
     Map<String, String> outdated = new LinkedHashMap<>();
-    boolean limitsStop =
-        record.entries().stream()
-                .anyMatch(each -> each.directory().unit().equals(OffsetsAtStop.UNIT))
-            && !BrokerStopLimit.isSetByOthers(node);
-    for (Map.Entry<String, String> file :
-        files(limitsStop ? BrokerStopLimit.LINE : "").entrySet()) {
+for (Map.Entry<String, String> file : files().entrySet()) {
       if (node.stat(file.getKey()) == null
           || !new String(node.read(file.getKey(), MOST), StandardCharsets.UTF_8)
               .equals(file.getValue())) {
         outdated.put(file.getKey(), file.getValue());
       }
     }
-    return outdated;
+    if (outdated.containsKey(BrokerStopLimit.PATH) && !BrokerStopLimit.canBeWritten(node)) { outdated.remove(BrokerStopLimit.PATH); } return outdated;
   }
 
   /** A unit must still start after /var/lib/groundwork was deleted. */
-  private String dropIn(DataDirectory directory, String brokerStop) {
+  private String dropIn(DataDirectory directory) {
     String command = command(directory.unit());
     return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
         + afterMounts(directory.unit())
         + "[Service]\nExecStartPre="
         + command
         + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "")
-        + (directory.unit().equals(OffsetsAtStop.UNIT) ? brokerStop : "")
+        + (directory.unit().equals(QuorumLogs.ZOOKEEPER) ? "ExecStop=-" + command("--running " + directory.unit()) : "")
         + (QuorumLogs.UNITS.contains(directory.unit())
             ? "ExecStopPost=-" + command("--stopped " + directory.unit())
             : "");

@@ -103,7 +103,7 @@ class ZooKeeperFilesTest {
         Files.readString(Path.of("src/test/resources/data-logs-1/data-logs.zookeeper.service")));
     host.write("data/version-2/log.1000000001", Files.readAllBytes(files.directory().resolve(LOG)));
     DataFiles data = new DataFiles(new LiveView(root, new SystemCommands()), Duration.ofMinutes(1));
-    ZooKeeperFiles search = new ZooKeeperFiles(data, List.of("/data"));
+    ZooKeeperFiles search = new ZooKeeperFiles(data, List.of("/data"), false);
 
     assertThat(search.find())
         .extracting(DamagedFile::path, DamagedFile::fallback)

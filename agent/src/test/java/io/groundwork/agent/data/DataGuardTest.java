@@ -179,7 +179,7 @@ class DataGuardTest {
     Path log = Files.createFile(data.resolve("version-2/log.100000006"));
     assertThat(guard(entry, "--stopped", ZOOKEEPER)).isZero();
     assertThat(guard(entry, ZOOKEEPER)).isZero();
-    log = Files.move(log, log.resolveSibling("log.200000001"));
+    log = Files.move(log, log.resolveSibling("log.200000001")); Files.move(log.resolveSibling("snapshot.100000005"), log.resolveSibling("snapshot.200000003"));
     assertThat(guard(entry, ZOOKEEPER)).isZero();
 
     Files.delete(log);
@@ -339,8 +339,8 @@ class DataGuardTest {
     RecordedDirectory logs = entry(Kind.MEMBER, "kafka.service", new FileSystemId("/", "xfs", ""));
 
     assertThat(new DataGuard(new DataRecord(List.of(logs))).files())
-        .extractingByKey("/etc/systemd/system/kafka.service.d/" + DataGuard.DROP_IN)
+        .extractingByKey(BrokerStopLimit.PATH)
         .asString()
-        .containsSubsequence("[Service]\n", "\nTimeoutStopSec=540\n");
+        .contains("[Service]\nTimeoutStopSec=540\n");
   }
 }

@@ -207,13 +207,13 @@ class RecordedDataTest {
     DataDirectory logs = new DataDirectory(EXPORT, Kind.MEMBER, "kafka.service");
     RecordedData broker =
         new RecordedData(List.of(new Declared("kafka", logs)), List.of(), List.of(EXPORT));
-    machine.put(folder + "10-limits.conf", "[Service]\n# TimeoutStopSec=900\n");
-    apply(broker);
-    assertThat(machine.at(folder + DataGuard.DROP_IN)).content().contains("TimeoutStopSec=540");
+Path limit = machine.at("/usr/local/lib/systemd/system/kafka.service.d/0-groundwork-data.conf");
+Files.createDirectories(machine.at("/usr/local"));
 
-    machine.put(folder + "10-limits.conf", "[Service]\nTimeoutStopSec=900\n");
-    apply(broker);
+apply(broker);
 
+assertThat(limit).content().contains("TimeoutStopSec=540");
+assertThat(limit.getFileName().toString()).isLessThan("00-a.conf");
     assertThat(machine.at(folder + DataGuard.DROP_IN)).content().doesNotContain("Timeout");
     assertThat(machine.commands).noneMatch(command -> command.contains("restart"));
   }

@@ -69,6 +69,17 @@ class RepairTest {
   }
 
   @Test
+void aRunningVoterThatHasLostALogIsReportedAndNotRestarted() {
+DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
+cluster.expect(0, "start");
+loseALog(cluster.host("node3"));
+
+for (String command : List.of("status", "restart")) {
+assertThat(cluster.expect(3, command).problems()).contains("log.5 is missing", "only in memory", "groundwork rebuild --host node3");
+}
+}
+
+@Test
   void aVoterWithAGapInItsLogsDoesNotCompleteAMajority() {
     DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
     loseALog(cluster.host("node2"));

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the stopped voters that have lost a log. They would start without it, and vote. A start by
+ * Finds the voters that have lost a log. They would start without it, and vote. A start by
  * Groundwork opens their guard, so the review must refuse it.
  */
 record LostLogs(RunContext context, PlanContext hosts) {
@@ -24,12 +24,14 @@ record LostLogs(RunContext context, PlanContext hosts) {
   List<Finding> ofStarted(ClusterPlan plan) {
     return plan.drifted()
         .flatMap(
-            item -> startedUnit(item).flatMap(unit -> of(item.hostPhase().host(), unit).stream()))
+            item -> startedUnit(item).flatMap(unit -> beforeStart(item.hostPhase().host(), unit).stream()))
         .distinct()
         .toList();
   }
 
-  private static Stream<String> startedUnit(ClusterPlan.Item item) {
+  private Optional<Finding> beforeStart(String host, String unit) { return of(host, unit).or(() -> new DamageSearch(context).ofRunning(hosts, host, unit)); }
+
+private static Stream<String> startedUnit(ClusterPlan.Item item) {
     if (item.resource() instanceof Service.ServiceRestarted restarted) {
       return Stream.of(restarted.unit());
     }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
@@ -93,7 +94,7 @@ public final class KafkaPreflight {
               "the libraries for snappy and zstd compression cannot be loaded from there",
               "Remount it with exec, or use other compression types.");
     }
-    DataOverlaps.check(findings, host, facts);
+    DataOverlaps.check(findings, host, facts); new BrokerData(host, facts).olderThanCrash().forEach(findings::add);
     for (String path : MetadataDirectory.planned(settings, facts)) {
       boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);
       DataDirectoryCheck.check(

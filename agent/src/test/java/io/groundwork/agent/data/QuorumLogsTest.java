@@ -1,0 +1,90 @@
+package io.groundwork.agent.data;
+
+import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
+import java.util.List;
+import io.groundwork.agent.query.DamagedFiles;
+import java.time.Instant;
+import java.nio.file.Files;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.io.OutputStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
+import io.groundwork.agent.damage.DamagedFileSearch;
+import java.nio.file.Path;
+/** ZooKeeper loses logs while it runs. The guard and the search for damaged files must agree. */
+class QuorumLogsTest {
+  private static final String FOLDER = "/data/version-2/";
+  private GuardedHost host;
+
+  @BeforeEach
+  void startTheMember(@TempDir Path root) throws Exception {
+    host = new GuardedHost(root, QuorumLogs.ZOOKEEPER);
+    for (String name : List.of("snapshot.0", "log.100000001", "log.200000001")) {
+      host.write(FOLDER + name, "", 1000);
+    }
+    assertThat(host.guard()).isEmpty();
+  }
+
+  private List<String> missing() {
+    DamagedFiles.Query query = new DamagedFiles.Query(host.unit(), List.of("/data"), DamagedFiles.Segments.NONE, null, 60_000, DamagedFiles.Occasion.LOG_LOST);
+    return ((DamagedFiles) DamagedFileSearch.answer(query, host.view())).files().stream()
+        .map(DamagedFiles.DamagedFile::path).filter(path -> Files.notExists(host.at(path))).map(path -> path.substring(FOLDER.length())).toList();
+  }
+
+  private void snapshot(String zxid) throws IOException {
+    host.write(FOLDER + "snapshot." + zxid, "", Instant.now().getEpochSecond() + 60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLogThatItStartedWithIsMissedUntilItIsBack(boolean crashes) throws Exception {
+    Files.delete(host.at(FOLDER + "log.100000001"));
+    assertThat(missing()).containsExactly("log.100000001");
+    if (!crashes) {
+      assertThat(host.guard("--stopped")).isEmpty();
+    }
+
+    assertThat(host.guard()).contains("has lost the log version-2/log.100000001");
+
+    host.write(FOLDER + "log.100000001", "", 1000);
+    assertThat(missing()).isEmpty();
+  }
+
+  @Test
+  void theLogThatItWritesIsMissed() throws Exception {
+    Path log = host.at(FOLDER + "log.300000001");
+    try (OutputStream open = Files.newOutputStream(log)) {
+      Files.delete(log);
+      open.write(1);
+      assertThat(host.guard("--running")).isEmpty();
+    }
+    assertThat(host.guard("--stopped")).isEmpty();
+
+    assertThat(host.guard()).contains("has lost the log version-2/log.300000001");
+    assertThat(missing()).containsExactly("log.300000001");
+  }
+
+  @Test
+  void aLeaderMayTruncateItsLogs() throws Exception {
+    Files.delete(host.at(FOLDER + "log.200000001"));
+    snapshot("100000007");
+
+    assertThat(missing()).isEmpty();
+    assertThat(host.guard()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200000006, 0", "300000001, 0", "200000009, 1"})
+  void afterALaterSnapshotTheOldestLogMustContinueIt(String first, int lost) throws Exception {
+    snapshot("200000005");
+    Files.delete(host.at(FOLDER + "log.100000001"));
+    Files.move(host.at(FOLDER + "log.200000001"), host.at(FOLDER + "log." + first));
+
+    assertThat(missing()).hasSize(lost);
+    assertThat(host.guard().lines()).hasSize(lost).allMatch(line -> line.contains("before log." + first));
+  }
+}
