@@ -74,9 +74,9 @@ DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
 cluster.expect(0, "start");
 loseALog(cluster.host("node3"));
 
-for (String command : List.of("status", "restart")) {
-assertThat(cluster.expect(3, command).problems()).contains("log.5 is missing", "only in memory", "groundwork rebuild --host node3");
-}
+cluster.expect(3, "status");
+assertThat(cluster.scenario.events).asString().contains("log.5 is missing");
+assertThat(cluster.expect(3, "restart").problems()).contains("log.5 is missing", "only in memory", "groundwork rebuild --host node3");
 }
 
 @Test

@@ -178,7 +178,8 @@ public record MissingData(RunContext context, PlanContext hosts) {
             .map(use -> path + " is gone, but " + use);
   }
 
-  private static boolean isStorage(Declared declared) {
+  /** Checks whether a directory is an export or a volume. */
+public static boolean isStorage(Declared declared) {
     Kind kind = declared.directory().kind();
     return kind.isForOthers() || kind == Kind.POD_STORE;
   }

@@ -81,7 +81,7 @@ class PulsarComponentTest {
   @Test
   void theChartIsInstalledWhenEverythingElseIsReady() {
     List<Resource> resources = cluster.resources("pulsar", "cp1");
-    assertThat(resources.get(resources.size() - 1)).isEqualTo(release());
+    assertThat(resources).map(Resource::id).endsWith(release().id(), "file /etc/kubernetes/groundwork/pulsar-complete.yaml", "objects pulsar-complete");
     assertThat(cluster.resource(PulsarTokens.class, "pulsar", "cp1").subjects())
         .containsExactly("broker-admin", "admin", "proxy-admin");
     assertThat(release().chart()).isEqualTo("pulsar");
@@ -117,7 +117,7 @@ class PulsarComponentTest {
 
     assertThat(phases.get(phases.size() - 1).resourcesByHost())
         .isEqualTo(Map.of("cp1", List.of(tokens)));
-    Phase release = phases.get(phases.size() - 2);
+    Phase release = phases.get(phases.size() - 3);
     assertThat(release.gates()).anyMatch(gate -> gate.host() == null && !gate.writes());
     assertThat(release.resourcesByHost().get("cp1")).isNotEmpty().doesNotContain(tokens);
   }
